@@ -8,9 +8,9 @@ public final class ArgumentChecks {
   private ArgumentChecks() {}
 
   /**
-   * Parses or looks up what the user gave.
+   * Parses or looks up a value from the user.
    *
-   * @param prefix of the message, such as the option
+   * @param prefix the start of the error message, such as the option name
    * @throws BadArguments in place of an {@link IllegalArgumentException}
    */
   public static <T> T parsed(String prefix, Supplier<T> parser) throws BadArguments {
@@ -22,6 +22,8 @@ public final class ArgumentChecks {
   }
 
   /**
+   * Rejects a value below 1.
+   *
    * @param value null if the option was not given
    */
   public static void requirePositive(String option, @Nullable Integer value) throws BadArguments {

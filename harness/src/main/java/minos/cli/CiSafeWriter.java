@@ -5,20 +5,20 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * Keeps text of servers and clients from acting as a command of a CI runner, which looks for them
- * in all output. The last character of a command's marker is written as its code, like a control
- * character; inside a string of JSON or EDN, that is the same text.
+ * Keeps text from servers and clients from acting as a CI runner command; runners scan all output
+ * for commands. The last character of a command's marker is written as a Unicode escape, like a
+ * control character; inside a JSON or EDN string, the value stays the same.
  */
 final class CiSafeWriter extends PrintWriter {
   /** Begins a command of GitHub Actions, at the start of a line or after white space. */
   private static final String LINE_MARKER = "::";
 
-  /** Begin a command anywhere in a line: of GitHub, Azure, TeamCity and GitLab. */
+  /** Markers that begin a GitHub, Azure, TeamCity or GitLab command anywhere in a line. */
   private static final List<String> MARKERS =
       List.of("##[", "##vso[", "##teamcity[", "section_start:", "section_end:");
 
   /** More than the length of any marker. */
-  private static final int KEPT = 32;
+  private static final int TAIL_LENGTH = 32;
 
   private final PrintWriter target;
 
@@ -26,14 +26,14 @@ final class CiSafeWriter extends PrintWriter {
    * The end of the current line in lower case, since a marker may be written in pieces. It has no
    * indentation and only printable ASCII, since runners skip invisible characters.
    */
-  private final StringBuilder line = new StringBuilder();
+  private final StringBuilder lineTail = new StringBuilder();
 
   private CiSafeWriter(PrintWriter target) {
     super(target, true);
     this.target = target;
   }
 
-  static CiSafeWriter around(PrintWriter target) {
+  static CiSafeWriter wrap(PrintWriter target) {
     return target instanceof CiSafeWriter safe ? safe : new CiSafeWriter(target);
   }
 
@@ -60,7 +60,7 @@ final class CiSafeWriter extends PrintWriter {
     synchronized (target) {
       int unwritten = offset;
       for (int at = offset; at < offset + length; at++) {
-        if (completesMarker(text.charAt(at))) {
+        if (appendAndMatch(text.charAt(at))) {
           target.write(text, unwritten, at - unwritten);
           target.write(String.format(Locale.ROOT, "\\u%04x", (int) text.charAt(at)));
           unwritten = at + 1;
@@ -78,27 +78,27 @@ final class CiSafeWriter extends PrintWriter {
   }
 
   /** Adds a character to the current line, and returns whether a marker ends with it. */
-  private boolean completesMarker(char next) {
+  private boolean appendAndMatch(char next) {
     if (next == '\n' || next == '\r') {
-      line.setLength(0);
+      lineTail.setLength(0);
       return false;
     }
-    if (next < ' ' || next > '~' || (next == ' ' && line.isEmpty())) {
+    if (next < ' ' || next > '~' || (next == ' ' && lineTail.isEmpty())) {
       return false;
     }
-    if (line.length() == 2 * KEPT) {
-      line.delete(0, KEPT);
+    if (lineTail.length() == 2 * TAIL_LENGTH) {
+      lineTail.delete(0, TAIL_LENGTH);
     }
-    line.append(Character.toLowerCase(next));
+    lineTail.append(Character.toLowerCase(next));
     return (next == ':' || next == '[') && endsWithMarker();
   }
 
   private boolean endsWithMarker() {
     for (String marker : MARKERS) {
-      if (line.indexOf(marker, line.length() - marker.length()) >= 0) {
+      if (lineTail.indexOf(marker, lineTail.length() - marker.length()) >= 0) {
         return true;
       }
     }
-    return LINE_MARKER.contentEquals(line);
+    return LINE_MARKER.contentEquals(lineTail);
   }
 }

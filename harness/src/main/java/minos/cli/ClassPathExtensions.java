@@ -34,8 +34,8 @@ final class ClassPathExtensions implements InstalledExtensions {
   @Override
   public List<Subcommand> subcommands() {
     Stream<Subcommand> builtIn =
-        all(SubcommandSource.class).stream().flatMap(source -> source.subcommands().stream());
-    return Stream.concat(builtIn, all(Subcommand.class).stream()).toList();
+        loadAll(SubcommandSource.class).stream().flatMap(source -> source.subcommands().stream());
+    return Stream.concat(builtIn, loadAll(Subcommand.class).stream()).toList();
   }
 
   @Override
@@ -43,8 +43,8 @@ final class ClassPathExtensions implements InstalledExtensions {
     return Versions.ALL;
   }
 
-  private static <T> List<T> all(Class<T> service) {
-    return all(service, ClassPathExtensions.class.getClassLoader());
+  private static <T> List<T> loadAll(Class<T> service) {
+    return loadAll(service, ClassPathExtensions.class.getClassLoader());
   }
 
   /**
@@ -53,7 +53,7 @@ final class ClassPathExtensions implements InstalledExtensions {
    * @throws ServiceConfigurationError with a one-line message if a class is missing or cannot be
    *     created
    */
-  static <T> List<T> all(Class<T> service, ClassLoader loader) {
+  static <T> List<T> loadAll(Class<T> service, ClassLoader loader) {
     try {
       return ServiceLoader.load(service, loader).stream().map(ServiceLoader.Provider::get).toList();
     } catch (ServiceConfigurationError | LinkageError e) {
@@ -105,14 +105,14 @@ final class ClassPathExtensions implements InstalledExtensions {
   }
 
   private static final class Workloads {
-    static final List<Workload> ALL = WorkloadSource.builtInAnd(all(Workload.class));
+    static final List<Workload> ALL = WorkloadSource.builtInAnd(loadAll(Workload.class));
   }
 
   private static final class Systems {
-    static final List<SystemUnderTest> ALL = all(SystemUnderTest.class);
+    static final List<SystemUnderTest> ALL = loadAll(SystemUnderTest.class);
   }
 
   private static final class Versions {
-    static final List<VersionedSystems> ALL = all(VersionedSystems.class);
+    static final List<VersionedSystems> ALL = loadAll(VersionedSystems.class);
   }
 }

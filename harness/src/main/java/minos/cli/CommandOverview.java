@@ -40,16 +40,18 @@ final class CommandOverview {
   private CommandOverview() {}
 
   /**
-   * @param commands objects whose classes have {@link Command}
+   * Builds the help text.
+   *
+   * @param commands objects whose classes are annotated with {@link Command}
    */
   static String of(Stream<Object> commands) {
     Map<String, String> summaries =
         new TreeMap<>(
             Map.of("generate-completion", "Generate bash/zsh completion script for minos."));
     commands
-        .map(CommandOverview::about)
-        .filter(about -> about != null && !about.hidden())
-        .forEach(about -> summaries.put(about.name(), summary(about)));
+        .map(CommandOverview::annotation)
+        .filter(annotation -> annotation != null && !annotation.hidden())
+        .forEach(annotation -> summaries.put(annotation.name(), summary(annotation)));
     List<String> others = new ArrayList<>(summaries.keySet());
     others.removeAll(FOR_STORES);
     others.removeAll(FOR_HISTORIES);
@@ -80,10 +82,12 @@ final class CommandOverview {
             MORE.stream().filter(summaries::containsKey).collect(Collectors.joining(", ")));
   }
 
-  /** A user's command with commands of its own may come as picocli's object. */
-  private static @Nullable Command about(Object command) {
-    Command about = command.getClass().getAnnotation(Command.class);
-    return about == null && command instanceof CommandLine line ? about(line.getCommand()) : about;
+  /** A user's command with subcommands may arrive as a picocli {@code CommandLine}. */
+  private static @Nullable Command annotation(Object command) {
+    Command annotation = command.getClass().getAnnotation(Command.class);
+    return annotation == null && command instanceof CommandLine line
+        ? annotation(line.getCommand())
+        : annotation;
   }
 
   private static String lines(List<String> names, Map<String, String> summaries) {
@@ -93,8 +97,8 @@ final class CommandOverview {
         .collect(Collectors.joining());
   }
 
-  private static String summary(Command about) {
-    return Stream.concat(Stream.of(about.header()), Stream.of(about.description()))
+  private static String summary(Command annotation) {
+    return Stream.concat(Stream.of(annotation.header()), Stream.of(annotation.description()))
         .findFirst()
         .orElse("");
   }

@@ -19,13 +19,13 @@ public record Console(PrintWriter out, PrintWriter err, boolean live, boolean co
   private static final int COLUMNS_DEFAULT = 100;
 
   public Console {
-    out = CiSafeWriter.around(out);
-    err = CiSafeWriter.around(err);
+    out = CiSafeWriter.wrap(out);
+    err = CiSafeWriter.wrap(err);
   }
 
   /**
-   * Standard output and standard error. The launcher tells whether they are a terminal, since not
-   * every JDK can.
+   * Returns the console for stdout and stderr. The launcher reports whether they are a terminal,
+   * since not every JDK can detect that.
    */
   static Console standard(Map<String, String> environment) {
     boolean terminal = Boolean.getBoolean("minos.terminal");
@@ -42,8 +42,8 @@ public record Console(PrintWriter out, PrintWriter err, boolean live, boolean co
   }
 
   /**
-   * Prints an error or a warning. It may quote files and their names, so control characters are
-   * shown as codes; lines of messages with several stay as they are.
+   * Prints an error or a warning. The message may quote files and their names, so control
+   * characters are escaped; line breaks are kept.
    */
   public void complain(String message) {
     err.println("minos: " + message.lines().map(Paint::harmless).collect(joining("\n")));
@@ -52,7 +52,7 @@ public record Console(PrintWriter out, PrintWriter err, boolean live, boolean co
 
   /** Prints an annotation for GitHub Actions: a line that begins with {@code ::}. */
   public void annotate(String annotation) {
-    CiSafeWriter.around(out).printCommand(annotation);
+    CiSafeWriter.wrap(out).printCommand(annotation);
   }
 
   public Paint paint() {

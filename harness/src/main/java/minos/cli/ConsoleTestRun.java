@@ -60,12 +60,13 @@ public record ConsoleTestRun(
   /**
    * Sets what the first, the second and the third Ctrl-C do.
    *
-   * @param soon what the first one does, as a message
+   * @param stopMessage a message that explains what the first Ctrl-C does
    */
-  public static void onInterrupt(StatusLine status, String soon, Runnable stop, Runnable abandon) {
-    InterruptHandlers.stopThenAbort(
+  public static void onInterrupt(
+      StatusLine status, String stopMessage, Runnable stop, Runnable abandon) {
+    InterruptHandlers.installStopThenAbort(
         () -> {
-          status.warning("stopping: " + soon + " (Ctrl-C again to abort)");
+          status.warning("stopping: " + stopMessage + " (Ctrl-C again to abort)");
           stop.run();
         },
         () -> {

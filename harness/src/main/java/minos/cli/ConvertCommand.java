@@ -57,8 +57,8 @@ import picocli.CommandLine.Parameters;
       "  minos convert --to csv history.edn | column -s, -t"
     })
 final class ConvertCommand implements Callable<Integer> {
-  /** The argument that stands for standard input and output. */
-  private static final String STANDARD = "-";
+  /** The argument that means standard input or standard output. */
+  private static final String STDIO_ARGUMENT = "-";
 
   private final Console console;
 
@@ -66,7 +66,7 @@ final class ConvertCommand implements Callable<Integer> {
       index = "0",
       paramLabel = "IN",
       description = "History file, run's folder (also Jepsen's), or - for standard input.")
-  private String in = STANDARD;
+  private String in = STDIO_ARGUMENT;
 
   @Parameters(
       index = "1",
@@ -75,7 +75,7 @@ final class ConvertCommand implements Callable<Integer> {
       description =
           "File to write, gzipped if it ends in .gz (default: standard output); a new folder for"
               + " knossos and jepsen.")
-  private String out = STANDARD;
+  private String out = STDIO_ARGUMENT;
 
   @Option(
       names = "--to",
@@ -83,7 +83,7 @@ final class ConvertCommand implements Callable<Integer> {
       description =
           "Format to write: jsonl, edn, log, kv or csv (default: by the ending of OUT); or the tool"
               + " to write for: knossos, elle or jepsen.")
-  private @Nullable String to;
+  private @Nullable String targetFormat;
 
   @Option(names = "--lenient", description = "Skip malformed lines and list them.")
   private boolean lenient;
@@ -96,13 +96,13 @@ final class ConvertCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws BadArguments, FileAccessException {
-    Optional<ExportTarget> tool = Optional.ofNullable(to).flatMap(ExportTarget::named);
+    Optional<ExportTarget> tool = Optional.ofNullable(targetFormat).flatMap(ExportTarget::named);
     HistoryPrinter printer = tool.isPresent() ? HistoryConverter::writeForElle : printer(format());
     boolean writesFolder = tool.isPresent() && tool.get() != ExportTarget.ELLE;
-    if (writesFolder && out.equals(STANDARD)) {
+    if (writesFolder && out.equals(STDIO_ARGUMENT)) {
       throw new BadArguments(
           "--to "
-              + to
+              + targetFormat
               + " writes a folder; give the folder's name as second argument, after "
               + in);
     }
@@ -113,13 +113,15 @@ final class ConvertCommand implements Callable<Integer> {
           in + " has only the order within each session, which none of the formats can express");
     }
     try {
-      List<String> lost =
+      List<String> lossNotes =
           writesFolder
               ? ExportFolderWriter.write(
                   loaded.columns(), tool.orElseThrow(), Path.of(in), Path.of(out))
-              : out.equals(STANDARD) ? toOutput(loaded, printer) : toFile(loaded, printer);
+              : out.equals(STDIO_ARGUMENT)
+                  ? writeToStdout(loaded, printer)
+                  : writeToFile(loaded, printer);
       loaded.notes().forEach(note -> console.complain("note: " + in + ": " + note));
-      lost.forEach(note -> console.complain("note: " + note));
+      lossNotes.forEach(note -> console.complain("note: " + note));
       return ExitCode.VALID;
     } catch (NotRepresentableException e) {
       throw new BadArguments(in + ": " + e.getMessage());
@@ -136,14 +138,14 @@ final class ConvertCommand implements Callable<Integer> {
   }
 
   private HistoryFormat format() throws BadArguments {
-    if (to != null) {
-      String refusal =
+    if (targetFormat != null) {
+      String errorMessage =
           "--to %s is not a format; use one of %s, %s"
-              .formatted(to, HistoryFormat.labels(), ExportTarget.labels());
-      return HistoryFormat.named(to).orElseThrow(() -> new BadArguments(refusal));
+              .formatted(targetFormat, HistoryFormat.labels(), ExportTarget.labels());
+      return HistoryFormat.named(targetFormat).orElseThrow(() -> new BadArguments(errorMessage));
     }
-    String why = out.equals(STANDARD) ? "" : out + " has no known ending; ";
-    return HistoryFormat.ofName(out)
+    String why = out.equals(STDIO_ARGUMENT) ? "" : out + " has no known ending; ";
+    return HistoryFormat.ofFileName(out)
         .orElseThrow(
             () -> new BadArguments(why + "name the format with --to: " + HistoryFormat.labels()));
   }
@@ -152,20 +154,22 @@ final class ConvertCommand implements Callable<Integer> {
     Path path = Path.of(in);
     Path file = Files.isDirectory(path) ? history(path) : path;
     HistoryLoader loader = new HistoryLoader(lenient, fields.names());
-    if (in.equals(STANDARD)) {
-      return loader.loadInput();
+    if (in.equals(STDIO_ARGUMENT)) {
+      return loader.loadStandardInput();
     }
     BadArguments.unless(Files.exists(file), "cannot read " + file + ": no such file");
     return loader.load(file);
   }
 
-  /** The history in a run's folder, of Minos or of Jepsen. */
+  /** Returns the history file in the folder of a Minos or Jepsen run. */
   private static Path history(Path folder) {
-    Path ofMinos = new RunFolder(folder).history();
-    return Files.exists(ofMinos) ? ofMinos : JepsenRunFolder.history(folder).orElse(ofMinos);
+    Path minosHistory = new RunFolder(folder).history();
+    return Files.exists(minosHistory)
+        ? minosHistory
+        : JepsenRunFolder.history(folder).orElse(minosHistory);
   }
 
-  private List<String> toOutput(LoadedHistory loaded, HistoryPrinter printer)
+  private List<String> writeToStdout(LoadedHistory loaded, HistoryPrinter printer)
       throws FileAccessException, NotRepresentableException {
     try {
       List<String> notes = printer.print(loaded.columns(), console.out());
@@ -177,24 +181,24 @@ final class ConvertCommand implements Callable<Integer> {
   }
 
   /** Writes to a temporary file first, so that the target is never incomplete. */
-  private List<String> toFile(LoadedHistory loaded, HistoryPrinter printer)
+  private List<String> writeToFile(LoadedHistory loaded, HistoryPrinter printer)
       throws FileAccessException, NotRepresentableException {
     Path target = Path.of(out);
-    Path part = Path.of(out + ".part");
+    Path tempFile = Path.of(out + ".part");
     try {
-      List<String> notes = write(loaded, printer, part);
-      Files.move(part, target, StandardCopyOption.REPLACE_EXISTING);
+      List<String> notes = write(loaded, printer, tempFile);
+      Files.move(tempFile, target, StandardCopyOption.REPLACE_EXISTING);
       return notes;
     } catch (IOException e) {
-      throw FileAccessException.writingNamed(target, e);
+      throw FileAccessException.writingUserFile(target, e);
     } finally {
-      part.toFile().delete();
+      tempFile.toFile().delete();
     }
   }
 
-  private List<String> write(LoadedHistory loaded, HistoryPrinter printer, Path part)
+  private List<String> write(LoadedHistory loaded, HistoryPrinter printer, Path tempFile)
       throws IOException, NotRepresentableException {
-    try (OutputStream file = Files.newOutputStream(part);
+    try (OutputStream file = Files.newOutputStream(tempFile);
         OutputStream bytes = out.endsWith(".gz") ? new GZIPOutputStream(file) : file;
         Writer text = new BufferedWriter(new OutputStreamWriter(bytes, StandardCharsets.UTF_8))) {
       return printer.print(loaded.columns(), text);

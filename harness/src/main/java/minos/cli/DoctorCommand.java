@@ -52,7 +52,7 @@ final class DoctorCommand implements Callable<Integer> {
       names = "--only",
       paramLabel = "containers|knossos",
       description = "What --fix installs (default: both).")
-  private @Nullable Part only;
+  private @Nullable Component only;
 
   @Option(
       names = "--knossos-repository",
@@ -70,7 +70,7 @@ final class DoctorCommand implements Callable<Integer> {
   }
 
   /** What {@code --fix} can install. */
-  enum Part {
+  enum Component {
     CONTAINERS,
     KNOSSOS
   }
@@ -83,14 +83,14 @@ final class DoctorCommand implements Callable<Integer> {
           : ExitCode.UNKNOWN;
     }
 
-    if (fix && only != Part.CONTAINERS && !hasKnossos() && only == Part.KNOSSOS) {
+    if (fix && only != Component.CONTAINERS && !ensureKnossos() && only == Component.KNOSSOS) {
       return ExitCode.FAILED;
     }
-    if (fix && only != Part.KNOSSOS && !fixed()) {
+    if (fix && only != Component.KNOSSOS && !installDocker()) {
       return ExitCode.FAILED;
     }
-    boolean usable = new Doctor(this::print, this::clear).examine();
-    print(knossos());
+    boolean usable = new Doctor(this::print, this::cleanUpKilledRuns).examine();
+    print(knossosFinding());
     console.say(
         usable
             ? "Containers are available: "
@@ -103,8 +103,11 @@ final class DoctorCommand implements Callable<Integer> {
     return usable ? ExitCode.VALID : ExitCode.UNKNOWN;
   }
 
-  /** Fetches Knossos if it is missing. Minos works without it, so a failure ends nothing. */
-  private boolean hasKnossos() {
+  /**
+   * Fetches Knossos if it is missing, and returns whether it is available. Minos works without
+   * Knossos, so a failure is only printed.
+   */
+  private boolean ensureKnossos() {
     KnossosInstaller installer = KnossosInstaller.inCache(System.getenv());
     if (installer.classPath().isPresent()) {
       return true;
@@ -121,7 +124,7 @@ final class DoctorCommand implements Callable<Integer> {
     }
   }
 
-  private static DoctorFinding knossos() {
+  private static DoctorFinding knossosFinding() {
     String what = "Knossos";
     return KnossosInstaller.inCache(System.getenv())
         .classPath()
@@ -136,7 +139,7 @@ final class DoctorCommand implements Callable<Integer> {
                     + " doctor --fix --only knossos"));
   }
 
-  private List<String> clear() throws ClusterFailed {
+  private List<String> cleanUpKilledRuns() throws ClusterFailed {
     try {
       return KilledRuns.find(results.folder()).cleanUp(ContainerCluster::removeLeftovers);
     } catch (FileAccessException e) {
@@ -144,7 +147,7 @@ final class DoctorCommand implements Callable<Integer> {
     }
   }
 
-  private boolean fixed() {
+  private boolean installDocker() {
     try {
       new DockerInstaller(new RealTime(), console::say).run();
       return true;

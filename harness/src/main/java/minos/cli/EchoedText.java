@@ -2,15 +2,15 @@ package minos.cli;
 
 import java.io.StringWriter;
 
-/** Prints what was written whenever it is flushed. */
+/** A string writer that echoes its new content to standard output on each flush. */
 public final class EchoedText extends StringWriter {
-  private int printed;
+  private int printedLength;
 
   @Override
   public synchronized void flush() {
-    String news = getBuffer().substring(printed);
-    printed += news.length();
-    System.out.print(news);
+    String newText = getBuffer().substring(printedLength);
+    printedLength += newText.length();
+    System.out.print(newText);
     System.out.flush();
   }
 }

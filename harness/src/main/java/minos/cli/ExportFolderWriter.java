@@ -21,33 +21,34 @@ final class ExportFolderWriter {
   private ExportFolderWriter() {}
 
   /**
-   * Writes the folder for a tool; it appears under its name only when it is complete.
+   * Writes the folder for a tool; the folder gets its final name only when it is complete.
    *
-   * @param source the file or folder that the history comes from, with its verdict if it has one
-   * @return what the tool does not get, one line for each kind
+   * @param source the file or folder that contains the history, and its verdict if there is one
+   * @return one note for each kind of information that the export loses
    */
   static List<String> write(Columns columns, ExportTarget tool, Path source, Path target)
       throws BadArguments, FileAccessException, NotRepresentableException {
-    Path part = Path.of(target + ".part");
+    Path tempFolder = Path.of(target + ".part");
     try {
       if (Files.exists(target)
           && !(Files.isDirectory(target) && Folders.children(target).isEmpty())) {
         throw new BadArguments(target + " exists; name a new folder");
       }
-      if (Files.exists(part)) {
+      if (Files.exists(tempFolder)) {
         throw new BadArguments(
-            part + " exists, perhaps since an earlier convert was killed; delete or rename it");
+            tempFolder
+                + " exists, perhaps since an earlier convert was killed; delete or rename it");
       }
-      Files.createDirectories(part);
+      Files.createDirectories(tempFolder);
       try {
-        List<String> notes = writeFiles(columns, tool, source, part);
-        Files.move(part, target, StandardCopyOption.REPLACE_EXISTING);
+        List<String> notes = writeFiles(columns, tool, source, tempFolder);
+        Files.move(tempFolder, target, StandardCopyOption.REPLACE_EXISTING);
         return notes;
       } finally {
-        Folders.delete(part);
+        Folders.delete(tempFolder);
       }
     } catch (IOException e) {
-      throw FileAccessException.writingNamed(target, e);
+      throw FileAccessException.writingUserFile(target, e);
     }
   }
 
@@ -63,9 +64,9 @@ final class ExportFolderWriter {
 
   /** The verdict that Jepsen or Minos stored with the history, as {@code results.edn}. */
   private static String results(Path source) throws IOException, FileAccessException {
-    Path jepsens = source.resolve("results.edn");
-    if (Files.isRegularFile(jepsens)) {
-      return Files.readString(jepsens);
+    Path jepsenResults = source.resolve("results.edn");
+    if (Files.isRegularFile(jepsenResults)) {
+      return Files.readString(jepsenResults);
     }
     Validity validity = VerdictJson.validity(new RunFolder(source)).orElse(Validity.UNKNOWN);
     return "{:valid? "

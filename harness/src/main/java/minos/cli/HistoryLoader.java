@@ -30,7 +30,9 @@ public record HistoryLoader(boolean lenient, FieldNames names) {
   }
 
   /**
-   * @param name of the stream in messages
+   * Loads a history from a stream.
+   *
+   * @param name the stream's name in messages
    */
   public LoadedHistory load(InputStream in, String name) throws BadArguments, IOException {
     try {
@@ -40,7 +42,7 @@ public record HistoryLoader(boolean lenient, FieldNames names) {
     }
   }
 
-  public LoadedHistory loadInput() throws BadArguments, FileAccessException {
+  public LoadedHistory loadStandardInput() throws BadArguments, FileAccessException {
     try {
       return load(System.in, "-");
     } catch (IOException e) {

@@ -9,9 +9,12 @@ import java.util.Optional;
 import minos.ssh.MachineDoctor;
 import minos.text.TextTable;
 
-/** {@code minos doctor --hosts}: shows what machines can do, and marks them if the user agrees. */
+/**
+ * {@code minos doctor --hosts}: shows what each machine supports, and marks the machines for tests
+ * if the user agrees.
+ */
 record HostsCheck(Console console, TextTable table) {
-  /** Returns whether a run can use all. */
+  /** Examines the hosts, and returns whether a run can use all of them. */
   boolean run(List<String> hosts, boolean fix) throws IOException {
     List<MachineDoctor.Report> reports = MachineDoctor.examine(hosts, false);
     List<String> unmarked =
@@ -19,15 +22,15 @@ record HostsCheck(Console console, TextTable table) {
             .filter(it -> it.obstacle().isEmpty() && !it.isMarked())
             .map(MachineDoctor.Report::host)
             .toList();
-    if (fix && !unmarked.isEmpty() && isConfirmed(unmarked)) {
+    if (fix && !unmarked.isEmpty() && askForConfirmation(unmarked)) {
       reports = MachineDoctor.examine(hosts, true);
     }
     reports.forEach(this::print);
     return reports.stream().allMatch(it -> it.obstacle().isEmpty() && it.isMarked());
   }
 
-  private boolean isConfirmed(List<String> hosts) throws IOException {
-    console.say(MachineDoctor.CHANGES);
+  private boolean askForConfirmation(List<String> hosts) throws IOException {
+    console.say(MachineDoctor.CONSENT_TEXT);
     console.say("Mark " + String.join(", ", hosts) + "? Type yes:");
     return "yes"
         .equals(
@@ -43,14 +46,14 @@ record HostsCheck(Console console, TextTable table) {
           "mark of a test machine",
           Optional.of("add --fix").filter(any -> !report.isMarked()));
     }
-    report.lacks().forEach((faults, why) -> print(report.host(), faults, why));
+    report.unavailableReasons().forEach((faults, why) -> print(report.host(), faults, why));
   }
 
-  private void print(String host, String what, Optional<String> missing) {
+  private void print(String host, String feature, Optional<String> missing) {
     console.say(
         table.line(
             missing.isEmpty() ? "ok" : "missing",
             host,
-            what + missing.map("  -> "::concat).orElse("")));
+            feature + missing.map("  -> "::concat).orElse("")));
   }
 }

@@ -22,7 +22,7 @@ public interface InstalledExtensions {
   String SEQUENTIAL = "sequential";
 
   /** Prefix in the names of consistency models that limit how stale a read may be. */
-  String STALENESS = "bounded-staleness:";
+  String STALENESS_PREFIX = "bounded-staleness:";
 
   List<Workload> workloads();
 
@@ -64,7 +64,7 @@ public interface InstalledExtensions {
     return workloadIn(workloads(), name);
   }
 
-  /** The installed workloads, and those that a system brings. */
+  /** The installed workloads, plus the workloads that the system defines. */
   default List<Workload> workloads(SystemUnderTest system) {
     return system instanceof WorkloadSource source
         ? Stream.concat(workloads().stream(), source.ownWorkloads().stream()).toList()
@@ -75,7 +75,10 @@ public interface InstalledExtensions {
     return workloadIn(workloads(system), name);
   }
 
-  /** The workload of a recorded run; needs its store only if that has defined the workload. */
+  /**
+   * Returns the workload of a recorded run. Loads the run's store only if the store defines the
+   * workload.
+   */
   default Workload workload(Test test) throws BadArguments {
     String name = test.clients().workload();
     boolean isInstalled =
@@ -86,11 +89,12 @@ public interface InstalledExtensions {
 
   /** The system of a recorded run. */
   default SystemUnderTest system(Deployment deployment) throws BadArguments {
-    return chosen(system(deployment.system(), deployment.program()), deployment.choices());
+    return applyChoices(system(deployment.system(), deployment.program()), deployment.choices());
   }
 
   /** See {@link SystemUnderTest#choosing}. */
-  static SystemUnderTest chosen(SystemUnderTest system, StoreChoices choices) throws BadArguments {
+  static SystemUnderTest applyChoices(SystemUnderTest system, StoreChoices choices)
+      throws BadArguments {
     return ArgumentChecks.parsed("", () -> system.choosing(choices));
   }
 
@@ -100,7 +104,7 @@ public interface InstalledExtensions {
         return system;
       }
     }
-    // Only now, since listing the versioned systems parses all their descriptions.
+    // Checked last, since listing the versioned systems parses all their descriptions.
     for (VersionedSystems stores : versionedSystems()) {
       Optional<SystemUnderTest> found =
           ArgumentChecks.parsed("--system " + name + ": ", () -> stores.find(name));
@@ -110,7 +114,7 @@ public interface InstalledExtensions {
     }
     List<String> known = new ArrayList<>(systems().stream().map(SystemUnderTest::name).toList());
     known.addAll(versionedNames(name.contains("@")));
-    throw unknown("system", name, known);
+    throw unknownNameError("system", name, known);
   }
 
   private List<String> versionedNames(boolean withVersion) {
@@ -127,7 +131,7 @@ public interface InstalledExtensions {
     return ArgumentChecks.parsed("", () -> system.bringing(program));
   }
 
-  /** Rejects flaws that the system does not have, and lists those that it has. */
+  /** Rejects flaws that the system does not have; the message lists the known flaws. */
   static void requireFlaws(List<String> flaws, SystemUnderTest tested) throws BadArguments {
     for (String flaw : flaws) {
       BadArguments.unless(
@@ -140,7 +144,7 @@ public interface InstalledExtensions {
   }
 
   /** Consistency models by name, with a description. */
-  static Map<String, String> consistencies() {
+  static Map<String, String> consistencyModels() {
     Map<String, String> all = new LinkedHashMap<>();
     all.put(
         LINEARIZABLE,
@@ -150,7 +154,7 @@ public interface InstalledExtensions {
         "all operations take effect in one order that keeps the order of each process; it may "
             + "differ from real time");
     all.put(
-        STALENESS + "2s",
+        STALENESS_PREFIX + "2s",
         "linearizable, but reads may be stale by at most this time, or by a number of versions,"
             + " such as 3");
     for (Isolation isolation : Isolation.all()) {
@@ -163,15 +167,16 @@ public interface InstalledExtensions {
     return all.stream()
         .filter(it -> it.name().equals(name))
         .findFirst()
-        .orElseThrow(() -> unknown("workload", name, all.stream().map(Workload::name).toList()));
+        .orElseThrow(
+            () -> unknownNameError("workload", name, all.stream().map(Workload::name).toList()));
   }
 
-  private static BadArguments unknown(String what, String name, List<String> known) {
+  private static BadArguments unknownNameError(String kind, String name, List<String> known) {
     // No similar name: probably not a typo, but the user's own class in a recorded run.
     String hint =
         ClosestMatch.of(name, known).isEmpty()
             ? "; if it is your own, add its classes to MINOS_CP"
             : "";
-    return new BadArguments(ClosestMatch.unknownMessage(what, name, known) + hint);
+    return new BadArguments(ClosestMatch.unknownMessage(kind, name, known) + hint);
   }
 }

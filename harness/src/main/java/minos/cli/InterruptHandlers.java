@@ -17,9 +17,9 @@ public final class InterruptHandlers {
 
   /**
    * Calls the first handler on the first signal, the second on the second, and so on, each on its
-   * own thread. Does nothing inside a host program.
+   * own thread. Does nothing if Minos is embedded in another program.
    */
-  static void handle(Runnable... each) {
+  static void handle(Runnable... handlers) {
     if (!StandaloneProcess.isStandalone()) {
       return;
     }
@@ -27,8 +27,8 @@ public final class InterruptHandlers {
     Runnable onSignal =
         () -> {
           int number = received.getAndIncrement();
-          if (number < each.length) {
-            each[number].run();
+          if (number < handlers.length) {
+            handlers[number].run();
           }
         };
     SIGNALS.forEach(name -> handle(name, onSignal));
@@ -49,8 +49,8 @@ public final class InterruptHandlers {
                 return null;
               });
       Method handle = signal.getMethod("handle", signal, handler);
-      Object named = signal.getConstructor(String.class).newInstance(name);
-      handle.invoke(null, named, proxy);
+      Object namedSignal = signal.getConstructor(String.class).newInstance(name);
+      handle.invoke(null, namedSignal, proxy);
     } catch (ReflectiveOperationException | IllegalArgumentException e) {
       if (e instanceof InvocationTargetException wrapped
           && wrapped.getCause() instanceof Error error) {
@@ -61,21 +61,24 @@ public final class InterruptHandlers {
   }
 
   /** The first signal stops the work, the second aborts it and exits, the third halts. */
-  static void stopThenAbort(Runnable stop, Runnable abort) {
+  static void installStopThenAbort(Runnable stop, Runnable abort) {
     handle(
         stop,
         () -> {
           abort.run();
-          // Not halt: only a shutdown hook knows containers that are just starting, and removes
-          // them.
+          // Exit instead of halt: only a shutdown hook knows the containers that are still
+          // starting, and removes them.
           System.exit(ExitCode.FAILED);
         },
         () -> Runtime.getRuntime().halt(ExitCode.FAILED));
   }
 
-  /** The same for a series of runs, of which the first signal lets no further one start. */
-  public static void stopSeries(Console console, Runnable stop, Runnable abort) {
-    stopThenAbort(
+  /**
+   * Like {@link #installStopThenAbort}, for a series of runs: after the first signal, no further
+   * run starts.
+   */
+  public static void installForSeries(Console console, Runnable stop, Runnable abort) {
+    installStopThenAbort(
         () -> {
           console.complain("stopping: no further run starts (Ctrl-C again to abort)");
           stop.run();

@@ -35,7 +35,7 @@ import picocli.CommandLine.Parameters;
     footer = {"  minos list", "  minos list faults", "  minos list --program minos.yaml"})
 final class ListCommand implements Callable<Integer> {
   /** The name of the system that runs the store of a description file. */
-  private static final String DESCRIBED = "exec";
+  private static final String DESCRIBED_STORE_SYSTEM = "exec";
 
   private static final String ALL = "all";
   private static final List<String> TOPICS =
@@ -84,7 +84,9 @@ final class ListCommand implements Callable<Integer> {
   @Override
   public Integer call() throws BadArguments {
     SystemUnderTest store =
-        program == null ? null : extensions.system(DESCRIBED, ResolvedRun.words(program));
+        program == null
+            ? null
+            : extensions.system(DESCRIBED_STORE_SYSTEM, ResolvedRun.splitCommand(program));
     if (topic != null) {
       for (String each : topics(topic)) {
         printTopic(each, store);
@@ -109,14 +111,14 @@ final class ListCommand implements Callable<Integer> {
     return List.of(name);
   }
 
-  /** One screen, with the first names of each topic. */
+  /** Prints one screen with the first few names of each topic. */
   private void printOverview() {
     for (String each : TOPICS) {
       List<String> names = new ArrayList<>();
       tables(each, null).forEach(table -> names.addAll(table.entries().keySet()));
       if (!names.isEmpty()) {
-        String first = "%-13s".formatted(each);
-        WordWrap.hanging(first, abridged(names), OVERVIEW_COLUMNS).forEach(console::say);
+        String prefix = "%-13s".formatted(each);
+        WordWrap.hanging(prefix, abridged(names), OVERVIEW_COLUMNS).forEach(console::say);
       }
     }
     console.say("");
@@ -139,7 +141,7 @@ final class ListCommand implements Callable<Integer> {
       return;
     }
     if (store == null) {
-      extensions.systems().forEach(this::printLacks);
+      extensions.systems().forEach(this::printFaultSupport);
     } else {
       printFaultsOf(store);
     }
@@ -156,7 +158,8 @@ final class ListCommand implements Callable<Integer> {
       case "flaws" -> extensions.systems().stream().map(ListCommand::flaws).toList();
       case "models" -> table("models (check --model)", Models.summaries());
       case "consistency" ->
-          table("consistency models (check --consistency)", InstalledExtensions.consistencies());
+          table(
+              "consistency models (check --consistency)", InstalledExtensions.consistencyModels());
       case "checks" -> table("aggregate checks (check --checks)", AggregateChecks.all());
       default -> throw new IllegalArgumentException("unknown topic " + name);
     };
@@ -241,24 +244,32 @@ final class ListCommand implements Callable<Integer> {
 
   private void printFaultsOf(SystemUnderTest store) {
     print("additional faults that this store defines (--faults)", store.customFaults());
-    printLacks(store);
+    printFaultSupport(store);
   }
 
-  private void printLacks(SystemUnderTest system) {
+  private void printFaultSupport(SystemUnderTest system) {
     for (World world : World.values()) {
-      Map<String, String> lacks = new TreeMap<>();
-      Map<String, String> means = new TreeMap<>();
-      // Listing reaches no other machine, and names remote worlds only for a store without another.
+      Map<String, String> missingCapabilities = new TreeMap<>();
+      Map<String, String> injectionMethods = new TreeMap<>();
+      // Listing contacts no other machine, and shows a remote world only if it is the store's only
+      // world.
       boolean isShown =
           world.isRemote()
               ? system.worlds().equals(Set.of(world))
               : system.worlds().contains(world) && system.unavailable(world).isEmpty();
       if (isShown) {
-        system.lacks(world).forEach((capability, why) -> lacks.put(capability.label(), why));
-        system.means(world).forEach((capability, how) -> means.put(capability.label(), how));
+        system
+            .lacks(world)
+            .forEach((capability, why) -> missingCapabilities.put(capability.label(), why));
+        system
+            .means(world)
+            .forEach((capability, how) -> injectionMethods.put(capability.label(), how));
       }
-      print("faults unavailable for " + system.name() + " in " + world.label(), lacks);
-      print("how faults are injected into " + system.name() + " in " + world.label(), means);
+      print(
+          "faults unavailable for " + system.name() + " in " + world.label(), missingCapabilities);
+      print(
+          "how faults are injected into " + system.name() + " in " + world.label(),
+          injectionMethods);
     }
   }
 
@@ -278,8 +289,8 @@ final class ListCommand implements Callable<Integer> {
     int columns = console.live() ? console.columns() : Integer.MAX_VALUE;
     console.say(heading);
     entries.forEach((name, summary) -> {
-      String first = "  " + name + " ".repeat(width - name.length()) + "  ";
-      WordWrap.hanging(first, summary, columns).forEach(line -> console.say(line.stripTrailing()));
+      String prefix = "  " + name + " ".repeat(width - name.length()) + "  ";
+      WordWrap.hanging(prefix, summary, columns).forEach(line -> console.say(line.stripTrailing()));
     });
     console.say("");
   }

@@ -55,34 +55,35 @@ public final class Main {
     } catch (LinkageError e) {
       System.err.println("minos: cannot load its classes; install Minos again: " + e);
     } finally {
-      // An error that left this method would end Java with 1, which means a violation.
+      // An uncaught error would make the JVM exit with 1, which means a violation.
       exit(code);
     }
   }
 
   private static int executeStandalone(String[] args) {
-    // By name, so that commands that log nothing do not load SLF4J.
+    // The provider is set by name, so that commands that log nothing do not load SLF4J.
     System.getProperties().putIfAbsent("slf4j.provider", "minos.log.LibraryLogProvider");
     System.getProperties().putIfAbsent("slf4j.internal.verbosity", "WARN");
-    StandaloneProcess.declare();
+    StandaloneProcess.markStandalone();
     StandardOutput output = StandardOutput.install();
     Console console = Console.standard(System.getenv());
     try {
       return output.exitCode(execute(console, InstalledExtensions.installed(), args), console);
     } catch (LinkageError e) {
-      return failed(console, e);
+      return reportFailure(console, e);
     }
   }
 
   /**
-   * {@link System#exit} searches all jars for a logger, which takes 50 ms; main can just return.
+   * Exits with the code. Lets main simply return if possible, since {@link System#exit} searches
+   * all jars for a logger, which takes 50 ms.
    */
   static void exit(int code) {
     ProcessGroups.endAll();
-    boolean isAlone =
+    boolean isLastUserThread =
         Thread.getAllStackTraces().keySet().stream()
             .allMatch(thread -> thread.isDaemon() || thread.equals(Thread.currentThread()));
-    if (code != ExitCode.VALID || !isAlone) {
+    if (code != ExitCode.VALID || !isLastUserThread) {
       System.exit(code);
     }
   }
@@ -98,7 +99,7 @@ public final class Main {
     List<String> args = new ArrayList<>(line.getSubcommands().keySet());
     args.addAll(options);
     return reportingErrors(
-        console, args, () -> configured(line, console).execute(args.toArray(String[]::new)));
+        console, args, () -> configure(line, console).execute(args.toArray(String[]::new)));
   }
 
   private static int reportingErrors(Console console, List<String> args, IntSupplier command) {
@@ -112,12 +113,12 @@ public final class Main {
       return ExitCode.FAILED;
     } catch (RuntimeException | Error e) {
       reportNoVerdict(console, args, e.toString());
-      return failed(console, e);
+      return reportFailure(console, e);
     }
   }
 
   private static int executeWith(Console console, InstalledExtensions extensions, String... args) {
-    // Loading picocli takes longer than all the rest of these three.
+    // The next three cases bypass picocli, which takes longer to load than they take to run.
     if (args.length == 1 && List.of("--version", "-V").contains(args[0])) {
       List.of(new VersionText().getVersion()).forEach(console::say);
       return 0;
@@ -134,25 +135,27 @@ public final class Main {
       try {
         return check.get().call();
       } catch (BadArguments | FileAccessException e) {
-        return failed(console, e);
+        return reportFailure(console, e);
       }
     }
-    Supplier<Object> asked = args.length == 0 ? null : commands(console, extensions).get(args[0]);
-    if (asked == null) {
+    Supplier<Object> commandFactory =
+        args.length == 0 ? null : commands(console, extensions).get(args[0]);
+    if (commandFactory == null) {
       return commandLine(console, extensions).execute(args);
     }
     CommandLine line = new CommandLine(new Minos());
-    line.addSubcommand(asked.get());
-    return configured(line, console).execute(args);
+    line.addSubcommand(commandFactory.get());
+    return configure(line, console).execute(args);
   }
 
   private static String overview(Console console, InstalledExtensions extensions) {
-    Stream<Object> added =
+    Stream<Object> extensionCommands =
         extensions.subcommands().stream()
             .filter(it -> it.parent().isEmpty())
             .map(it -> it.command(console));
     return CommandOverview.of(
-        Stream.concat(commands(console, extensions).values().stream().map(Supplier::get), added));
+        Stream.concat(
+            commands(console, extensions).values().stream().map(Supplier::get), extensionCommands));
   }
 
   /** Creates all commands: those of the harness, and the {@link Subcommand}s of other modules. */
@@ -165,7 +168,7 @@ public final class Main {
     commands(console, extensions).values().forEach(command -> line.addSubcommand(command.get()));
     line.addSubcommand(new AutoComplete.GenerateCompletion());
     addSubcommands(line, console, extensions);
-    return configured(line, console);
+    return configure(line, console);
   }
 
   /**
@@ -193,24 +196,24 @@ public final class Main {
     return commands;
   }
 
-  private static CommandLine configured(CommandLine line, Console console) {
+  private static CommandLine configure(CommandLine line, Console console) {
     line.setOut(console.out());
     line.setErr(console.err());
     line.setColorScheme(CommandLine.Help.defaultColorScheme(console.colour() ? Ansi.ON : Ansi.OFF));
     line.setUsageHelpAutoWidth(false);
-    describe(line);
+    configureHelp(line);
     line.setExitCodeExceptionMapper(any -> ExitCode.FAILED);
     line.setParameterExceptionHandler(
-        (wrong, arguments) -> badArguments(console, wrong, arguments));
+        (error, arguments) -> reportBadArguments(console, error, arguments));
     line.setExecutionExceptionHandler((cause, command, result) -> {
       reportNoVerdict(console, result.originalArgs(), oneLine(cause));
-      return failed(console, cause);
+      return reportFailure(console, cause);
     });
-    return OptionConverters.readBy(line);
+    return OptionConverters.register(line);
   }
 
   /** Sets what the help texts of all commands have in common. */
-  private static void describe(CommandLine line) {
+  private static void configureHelp(CommandLine line) {
     UsageMessageSpec usage = line.getCommandSpec().usageMessage();
     usage.sortOptions(false);
     usage.synopsisHeading("%nUsage: ");
@@ -221,12 +224,12 @@ public final class Main {
     if (usage.footerHeading().isEmpty() && usage.footer().length > 0) {
       usage.footerHeading("%nExamples:%n");
     }
-    line.getSubcommands().values().forEach(Main::describe);
+    line.getSubcommands().values().forEach(Main::configureHelp);
   }
 
   private static void addSubcommands(
       CommandLine line, Console console, InstalledExtensions extensions) {
-    // A jar that adds a benchmark may come before the one that has its parent.
+    // A jar that adds a benchmark may come before the jar with its parent command.
     List<Subcommand> parentsFirst = new ArrayList<>(extensions.subcommands());
     parentsFirst.sort(Comparator.comparing(it -> !it.parent().isEmpty()));
     for (Subcommand contribution : parentsFirst) {
@@ -243,22 +246,26 @@ public final class Main {
     }
   }
 
-  private static int badArguments(Console console, ParameterException wrong, String... arguments) {
-    String message = String.valueOf(wrong.getMessage()).lines().findFirst().orElse("bad arguments");
-    if (wrong instanceof UnmatchedArgumentException unmatched) {
+  private static int reportBadArguments(
+      Console console, ParameterException error, String... arguments) {
+    String message = String.valueOf(error.getMessage()).lines().findFirst().orElse("bad arguments");
+    if (error instanceof UnmatchedArgumentException unmatched) {
       message += suggestion(unmatched);
     }
     reportNoVerdict(console, List.of(arguments), message);
-    String command = wrong.getCommandLine().getCommandSpec().qualifiedName(" ");
+    String command = error.getCommandLine().getCommandSpec().qualifiedName(" ");
     console.complain(message + " (see: " + command + " --help)");
     return ExitCode.BAD_ARGUMENTS;
   }
 
   private static String suggestion(UnmatchedArgumentException unmatched) {
-    var known = unmatched.getCommandLine().getCommandSpec();
+    var commandSpec = unmatched.getCommandLine().getCommandSpec();
     String word = unmatched.getUnmatched().getFirst();
     return ClosestMatch.of(
-            word, word.startsWith("-") ? known.optionsMap().keySet() : known.subcommands().keySet())
+            word,
+            word.startsWith("-")
+                ? commandSpec.optionsMap().keySet()
+                : commandSpec.subcommands().keySet())
         .map(match -> "; did you mean " + match + "?")
         .orElse("");
   }
@@ -272,7 +279,7 @@ public final class Main {
     }
   }
 
-  private static int failed(Console console, Throwable cause) {
+  private static int reportFailure(Console console, Throwable cause) {
     return switch (cause) {
       case BadArguments e -> {
         String.valueOf(e.getMessage()).lines().forEach(console::complain);

@@ -9,8 +9,9 @@ import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Model.UsageMessageSpec;
 
 /**
- * Splits the help of a command with many options: first the ten that most people need, then the
- * others. They are listed by command, since commands share mixins but not what matters most.
+ * Splits the help of a command with many options: first the ten options that most people need, then
+ * the rest. The main options are listed per command, since commands that share mixins differ in
+ * which options matter most.
  */
 final class OptionSections {
   private static final Map<String, String> MAIN_OPTIONS =
@@ -26,7 +27,7 @@ final class OptionSections {
 
   private OptionSections() {}
 
-  /** Changes nothing if the command has no main options. */
+  /** Splits the help of the command; does nothing if it has no main options. */
   static void applyTo(CommandSpec command) {
     String names = MAIN_OPTIONS.get(command.qualifiedName(" "));
     if (names == null) {

@@ -33,8 +33,8 @@ final class SelfTestCommand implements Callable<Integer> {
 
   @Override
   public Integer call() {
-    List<String> words = new ArrayList<>(List.of("suite", "smoke"));
-    words.addAll(options);
-    return Main.execute(console, extensions, words.toArray(String[]::new));
+    List<String> arguments = new ArrayList<>(List.of("suite", "smoke"));
+    arguments.addAll(options);
+    return Main.execute(console, extensions, arguments.toArray(String[]::new));
   }
 }

@@ -1,12 +1,15 @@
 package minos.cli;
 
-/** Whether this process is Minos's own, and not a program that calls it, such as a user's tests. */
+/**
+ * Records whether Minos runs as its own process, or embedded in another program such as a user's
+ * tests.
+ */
 public final class StandaloneProcess {
   private static volatile boolean isStandalone;
 
   private StandaloneProcess() {}
 
-  static void declare() {
+  static void markStandalone() {
     isStandalone = true;
   }
 

@@ -9,7 +9,9 @@ import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 
-/** Standard output that remembers why a write failed; {@link PrintStream} would not tell. */
+/**
+ * Standard output that remembers why a write failed; {@link PrintStream} swallows the exception.
+ */
 final class StandardOutput extends FilterOutputStream {
   private volatile Optional<IOException> failure = Optional.empty();
 
@@ -40,8 +42,8 @@ final class StandardOutput extends FilterOutputStream {
   }
 
   /**
-   * The exit code of a command that has ended with this one. A violation outranks lost output, and
-   * a reader that has had enough, as in {@code minos list | head}, is no failure.
+   * Reports lost output, and adjusts the command's exit code. A violation outranks lost output, and
+   * a broken pipe, as in {@code minos list | head}, is not a failure.
    */
   int exitCode(int code, Console console) {
     Optional<String> why =

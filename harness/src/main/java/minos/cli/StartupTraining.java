@@ -4,19 +4,21 @@ import java.util.List;
 import minos.check.search.ParallelLoop;
 
 /**
- * Runs the commands that should start fast once, so that Java can store the classes that they load.
- * The launcher starts it when it has no such archive.
+ * Runs each command that should start fast once, so that the JVM can archive the classes that they
+ * load. The launcher runs this class when the archive is missing.
  */
 public final class StartupTraining {
-  /** Accepts every call. */
+  /** A model program that accepts every call. */
   private static final String MODEL =
       "sh -c 'while read -r _; do echo \"$0\"; done' '{\"state\": [0]}'";
 
   private StartupTraining() {}
 
   /**
-   * @param args an empty folder for results, or {@code check} to run only that command; and then
-   *     histories
+   * Runs the training commands.
+   *
+   * @param args first an empty folder for results, or {@code check} to run only that command; then
+   *     the history files
    */
   public static void main(String[] args) {
     StandardOutput output = StandardOutput.install();
@@ -26,7 +28,7 @@ public final class StartupTraining {
       Main.execute(console, extensions, "check", history);
     }
 
-    ParallelLoop.each(2, 2, key -> {}); // as for a history with several keys
+    ParallelLoop.each(2, 2, key -> {}); // loads the classes that a history with several keys needs
     if (!args[0].equals("check")) {
       Main.execute(console, extensions, "check", "--json", args[1]);
       Main.execute(console, extensions, "check", args[args.length - 1], "--model-program", MODEL);
@@ -35,8 +37,8 @@ public final class StartupTraining {
       Main.execute(
           console, extensions, "run", "--in=sim", "--time=3s", "--seed=1", "--results", args[0]);
     }
-    // Only now, or the run above would write a summary into the job of a user on GitHub.
-    StandaloneProcess.declare();
+    // This must come last, or the run above would write a summary into a user's GitHub job.
+    StandaloneProcess.markStandalone();
     Main.exit(output.exitCode(0, console));
   }
 }

@@ -15,9 +15,9 @@ import minos.time.Durations;
  * seconds elsewhere. Shows nothing for very short runs.
  */
 public final class StatusLine implements RunListener {
-  private static final long QUIET_NANOS = 1_000_000_000;
-  private static final long LIVE_EVERY_NANOS = 190_000_000;
-  private static final long PLAIN_EVERY_NANOS = 9_900_000_000L;
+  private static final long INITIAL_SILENCE_NANOS = 1_000_000_000;
+  private static final long TERMINAL_INTERVAL_NANOS = 190_000_000;
+  private static final long PLAIN_INTERVAL_NANOS = 9_900_000_000L;
 
   private final Console console;
   private final LongSupplier clock;
@@ -25,11 +25,13 @@ public final class StatusLine implements RunListener {
   private long shownAt;
   private int shownLength;
   private String step = "";
-  private Progress judged = Progress.NONE;
+  private Progress checkProgress = Progress.NONE;
   private Optional<Duration> plannedTime = Optional.empty();
 
   /**
-   * @param clock real time in nanoseconds, also where the run's own time is virtual
+   * Creates a status line.
+   *
+   * @param clock real time in nanoseconds, even if the run uses virtual time
    */
   public StatusLine(Console console, LongSupplier clock) {
     this.console = console;
@@ -44,9 +46,9 @@ public final class StatusLine implements RunListener {
   }
 
   @Override
-  public void phase(String what) {
+  public void phase(String message) {
     if (!isQuiet() && (console.live() || isDue())) {
-      show(what + " ...");
+      show(message + " ...");
     }
   }
 
@@ -62,8 +64,8 @@ public final class StatusLine implements RunListener {
   }
 
   @Override
-  public void checked(Progress progress) {
-    judged = progress;
+  public void checkProgress(Progress progress) {
+    checkProgress = progress;
   }
 
   @Override
@@ -71,32 +73,33 @@ public final class StatusLine implements RunListener {
     if (isQuiet() || !isDue()) {
       return;
     }
-    show(text(status, judged, plannedTime));
+    show(text(status, checkProgress, plannedTime));
   }
 
   private boolean isDue() {
-    return clock.getAsLong() - shownAt >= (console.live() ? LIVE_EVERY_NANOS : PLAIN_EVERY_NANOS);
+    return clock.getAsLong() - shownAt
+        >= (console.live() ? TERMINAL_INTERVAL_NANOS : PLAIN_INTERVAL_NANOS);
   }
 
   @Override
-  public void notice(String what) {
+  public void notice(String message) {
     clear();
-    console.say(what);
+    console.say(message);
   }
 
   @Override
-  public void warning(String what) {
+  public void warning(String message) {
     clear();
-    console.complain(what);
+    console.complain(message);
   }
 
   /** Shows only warnings, for many runs in parallel. */
   public RunListener warningsOnly() {
-    StatusLine all = this;
+    StatusLine delegate = this;
     return new RunListener() {
       @Override
-      public synchronized void warning(String what) {
-        all.warning(what);
+      public synchronized void warning(String message) {
+        delegate.warning(message);
       }
     };
   }
@@ -109,7 +112,7 @@ public final class StatusLine implements RunListener {
     }
   }
 
-  static String text(RunStatus status, Progress judged, Optional<Duration> plannedTime) {
+  static String text(RunStatus status, Progress checkProgress, Optional<Duration> plannedTime) {
     Duration elapsed = Duration.ofSeconds(status.nanos() / 1_000_000_000);
     return Durations.label(elapsed)
         + switch (status.phase()) {
@@ -120,7 +123,7 @@ public final class StatusLine implements RunListener {
                               ? ", extended to finish its faults"
                               : " of " + Durations.label(time)))
                       .orElse("")
-                  + loadText(status, judged);
+                  + loadText(status, checkProgress);
           case DRAIN -> " · waiting for the last operations to end";
           case HEAL -> " · healing all faults";
           case FINAL_READS ->
@@ -129,7 +132,7 @@ public final class StatusLine implements RunListener {
         };
   }
 
-  private static String loadText(RunStatus status, Progress judged) {
+  private static String loadText(RunStatus status, Progress checkProgress) {
     String faults =
         status.faults().isEmpty() ? "" : " · fault " + String.join(", ", status.faults());
     String leader = status.leader().map(name -> " · leader " + name).orElse("");
@@ -142,20 +145,23 @@ public final class StatusLine implements RunListener {
         status.endedLastSecond(),
         faults,
         leader,
-        text(judged));
+        text(checkProgress));
   }
 
-  private static String text(Progress judged) {
-    if (judged.events() == 0) {
+  private static String text(Progress checkProgress) {
+    if (checkProgress.events() == 0) {
       return "";
     }
-    return judged.refuted()
+    return checkProgress.refuted()
         ? " · violation found"
-        : String.format(Locale.ROOT, " · %d %% checked", 100 * judged.judged() / judged.events());
+        : String.format(
+            Locale.ROOT,
+            " · %d %% checked",
+            100 * checkProgress.checkedEvents() / checkProgress.events());
   }
 
   private boolean isQuiet() {
-    return clock.getAsLong() - startNanos < QUIET_NANOS;
+    return clock.getAsLong() - startNanos < INITIAL_SILENCE_NANOS;
   }
 
   private void show(String text) {
@@ -164,9 +170,9 @@ public final class StatusLine implements RunListener {
       console.say(text);
       return;
     }
-    String fitting = text.substring(0, Math.min(text.length(), console.columns() - 1));
-    String padding = " ".repeat(Math.max(0, shownLength - fitting.length()));
-    console.print("\r" + fitting + padding);
-    shownLength = fitting.length();
+    String truncated = text.substring(0, Math.min(text.length(), console.columns() - 1));
+    String padding = " ".repeat(Math.max(0, shownLength - truncated.length()));
+    console.print("\r" + truncated + padding);
+    shownLength = truncated.length();
   }
 }

@@ -6,7 +6,7 @@ package minos.cli;
  */
 public interface Subcommand {
   /**
-   * The name of the parent command: {@code bench} for a benchmark, empty for a command of its own.
+   * The name of the parent command: {@code bench} for a benchmark, empty for a top-level command.
    */
   default String parent() {
     return "";

@@ -23,7 +23,7 @@ record JavaObjectRun(String model, int run, int runs) implements TestTemplateInv
     if (context.getExecutionException().isPresent()) {
       return; // the calls are incomplete, and the test has failed already
     }
-    MinosExtension.givenIn(context)
+    MinosExtension.injectedParameter(context)
         .orElseThrow(() ->
             new AssertionError(
                 "%s has no parameter of type Minos to record calls in; add one"

@@ -18,13 +18,13 @@ final class LinearizabilityExtension implements TestTemplateInvocationContextPro
   @Override
   public Stream<TestTemplateInvocationContext> provideTestTemplateInvocationContexts(
       ExtensionContext context) {
-    LinearizabilityTest asked =
+    LinearizabilityTest annotation =
         context.getRequiredTestMethod().getAnnotation(LinearizabilityTest.class);
-    if (!asked.model().isEmpty()) {
-      return IntStream.rangeClosed(1, asked.runs())
-          .mapToObj(run -> new JavaObjectRun(asked.model(), run, asked.runs()));
+    if (!annotation.model().isEmpty()) {
+      return IntStream.rangeClosed(1, annotation.runs())
+          .mapToObj(run -> new JavaObjectRun(annotation.model(), run, annotation.runs()));
     }
-    return LongStream.range(asked.seed(), asked.seed() + asked.runs())
-        .mapToObj(seed -> new StoreRun(asked, seed));
+    return LongStream.range(annotation.seed(), annotation.seed() + annotation.runs())
+        .mapToObj(seed -> new StoreRun(annotation, seed));
   }
 }

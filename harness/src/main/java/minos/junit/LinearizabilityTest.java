@@ -31,8 +31,8 @@ public @interface LinearizabilityTest {
   String model() default "";
 
   /**
-   * The store description of your own store, such as {@code minos.yaml}; a relative path begins at
-   * the working folder of the tests. For other systems, the value of {@code --program}.
+   * The description file of your own store, such as {@code minos.yaml}; a relative path is resolved
+   * against the working folder of the tests. For other systems, the value of {@code --program}.
    */
   String program() default "";
 
@@ -43,16 +43,19 @@ public @interface LinearizabilityTest {
    */
   String store() default "";
 
-  String system() default StoreRun.SYSTEM;
-
-  /** With {@link #program()} or {@link #store()}, the default value lets the store choose. */
-  String workload() default StoreRun.WORKLOAD;
+  String system() default StoreRun.DEFAULT_SYSTEM;
 
   /**
-   * With {@link #program()} or {@link #store()}, the default value lets the store choose, as {@code
-   * minos run} without {@code --faults} does.
+   * The name of the workload. With {@link #program()} or {@link #store()}, the default value lets
+   * the store choose.
    */
-  String faults() default StoreRun.FAULTS;
+  String workload() default StoreRun.DEFAULT_WORKLOAD;
+
+  /**
+   * The faults to inject. With {@link #program()} or {@link #store()}, the default value lets the
+   * store choose, as {@code minos run} without {@code --faults} does.
+   */
+  String faults() default StoreRun.DEFAULT_FAULTS;
 
   /** The number of runs, with consecutive seeds. */
   int runs() default 1;
@@ -68,7 +71,7 @@ public @interface LinearizabilityTest {
    * Where the store runs: {@code sim}, {@code docker} or {@code process}. With the default value, a
    * store that cannot be simulated runs in the first world that fits it.
    */
-  String in() default StoreRun.IN;
+  String in() default StoreRun.DEFAULT_WORLD;
 
   /**
    * The time limit within which the store must serve clients again after all faults were healed,

@@ -30,12 +30,14 @@ public final class Minos {
   @FunctionalInterface
   public interface Body {
     /**
-     * @param thread from 0
+     * Runs the code on one thread.
+     *
+     * @param thread the thread's number, starting at 0
      */
     void run(int thread) throws Exception;
   }
 
-  /** Records the calls of this test; can be used without {@link #concurrently}. */
+  /** Returns the recorder for this test's calls; it can be used without {@link #concurrently}. */
   public Recording history() {
     return history;
   }
@@ -43,7 +45,7 @@ public final class Minos {
   /**
    * Runs the same code on several threads, which start together, and waits until all have ended.
    *
-   * @throws Exception the first that a body threw
+   * @throws Exception the exception of the lowest-numbered thread that threw one
    */
   public void concurrently(int threads, Body body) throws Exception {
     CountDownLatch ready = new CountDownLatch(threads);

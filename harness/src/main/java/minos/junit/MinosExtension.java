@@ -23,7 +23,7 @@ public final class MinosExtension implements ParameterResolver {
   }
 
   /** Returns the last {@link Minos} parameter that the test method of this context received. */
-  static Optional<Minos> givenIn(ExtensionContext context) {
+  static Optional<Minos> injectedParameter(ExtensionContext context) {
     return Optional.ofNullable(context.getStore(NAMESPACE).get(Minos.class, Minos.class));
   }
 }

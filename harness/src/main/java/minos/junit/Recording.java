@@ -21,7 +21,7 @@ public final class Recording {
   private int processes;
 
   /** An open call. */
-  private record Begun(int process, String f, @Nullable Object key) {}
+  private record OpenCall(int process, String f, @Nullable Object key) {}
 
   /**
    * Records a call with a result, such as a read.
@@ -42,13 +42,13 @@ public final class Recording {
   public <T extends @Nullable Object> T record(
       String f, @Nullable Object key, @Nullable Object argument, Callable<T> call)
       throws Exception {
-    Begun begun = begin(f, key, argument);
+    OpenCall openCall = begin(f, key, argument);
     try {
       T result = call.call();
-      end(begun, Op.Type.OK, result);
+      end(openCall, Op.Type.OK, result);
       return result;
     } catch (Exception | Error e) {
-      end(begun, Op.Type.INFO, argument);
+      end(openCall, Op.Type.INFO, argument);
       throw e;
     }
   }
@@ -66,13 +66,13 @@ public final class Recording {
 
   /** Records a call that returns whether it took effect, such as a compare-and-set. */
   public boolean recordIf(String f, @Nullable Object argument, BooleanSupplier call) {
-    Begun begun = begin(f, null, argument);
+    OpenCall openCall = begin(f, null, argument);
     try {
       boolean happened = call.getAsBoolean();
-      end(begun, happened ? Op.Type.OK : Op.Type.FAIL, argument);
+      end(openCall, happened ? Op.Type.OK : Op.Type.FAIL, argument);
       return happened;
     } catch (RuntimeException | Error e) {
-      end(begun, Op.Type.INFO, argument);
+      end(openCall, Op.Type.INFO, argument);
       throw e;
     }
   }
@@ -82,24 +82,25 @@ public final class Recording {
     return new History(ops);
   }
 
-  private synchronized Begun begin(String f, @Nullable Object key, @Nullable Object argument) {
-    Integer own = process.get();
-    if (own == null) {
-      own = processes++;
-      process.set(own);
+  private synchronized OpenCall begin(String f, @Nullable Object key, @Nullable Object argument) {
+    Integer processId = process.get();
+    if (processId == null) {
+      processId = processes++;
+      process.set(processId);
     }
-    add(own, Op.Type.INVOKE, f, key, argument);
-    return new Begun(own, f, key);
+    add(processId, Op.Type.INVOKE, f, key, argument);
+    return new OpenCall(processId, f, key);
   }
 
-  private synchronized void end(Begun begun, Op.Type type, @Nullable Object value) {
-    add(begun.process(), type, begun.f(), begun.key(), value);
+  private synchronized void end(OpenCall openCall, Op.Type type, @Nullable Object value) {
+    add(openCall.process(), type, openCall.f(), openCall.key(), value);
     if (type == Op.Type.INFO) {
       process.remove();
     }
   }
 
-  private void add(int own, Op.Type type, String f, @Nullable Object key, @Nullable Object value) {
-    ops.add(new Op(ops.size(), clock.nanos(), own, type, f, key, value, Map.of()));
+  private void add(
+      int processId, Op.Type type, String f, @Nullable Object key, @Nullable Object value) {
+    ops.add(new Op(ops.size(), clock.nanos(), processId, type, f, key, value, Map.of()));
   }
 }

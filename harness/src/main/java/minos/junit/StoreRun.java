@@ -30,26 +30,31 @@ import org.junit.platform.commons.support.ModifierSupport;
 import org.junit.platform.commons.support.ReflectionSupport;
 
 /** Runs a store with one seed and checks the run, before the test method is called. */
-record StoreRun(LinearizabilityTest asked, long seed) implements TestTemplateInvocationContext {
+record StoreRun(LinearizabilityTest annotation, long seed)
+    implements TestTemplateInvocationContext {
   // The defaults of the annotation.
-  static final String SYSTEM = "raft-kv";
-  static final String WORKLOAD = "register";
-  static final String FAULTS = "partition,kill,pause";
-  static final String IN = "sim";
+  static final String DEFAULT_SYSTEM = "raft-kv";
+  static final String DEFAULT_WORKLOAD = "register";
+  static final String DEFAULT_FAULTS = "partition,kill,pause";
+  static final String DEFAULT_WORLD = "sim";
 
   StoreRun {
-    if (!asked.store().isEmpty() && !(asked.program().isEmpty() && asked.system().equals(SYSTEM))) {
+    if (!annotation.store().isEmpty()
+        && !(annotation.program().isEmpty() && annotation.system().equals(DEFAULT_SYSTEM))) {
       throw new ExtensionConfigurationException(
           "store = \"%s\" names the store already; drop program and system"
-              .formatted(asked.store()));
+              .formatted(annotation.store()));
     }
   }
 
   @Override
   public String getDisplayName(int invocationIndex) {
-    String own = asked.store() + asked.program();
-    String what = own.isEmpty() ? asked.workload() : own + workload().map(", "::concat).orElse("");
-    return what + faults().map(" under "::concat).orElse("") + ", seed " + seed;
+    String userStore = annotation.store() + annotation.program();
+    String subject =
+        userStore.isEmpty()
+            ? annotation.workload()
+            : userStore + workload().map(", "::concat).orElse("");
+    return subject + faults().map(" under "::concat).orElse("") + ", seed " + seed;
   }
 
   @Override
@@ -59,14 +64,16 @@ record StoreRun(LinearizabilityTest asked, long seed) implements TestTemplateInv
   }
 
   /**
+   * Runs the store, and fails the test unless the run is valid.
+   *
    * @param test the instance of the test class
    */
   void run(Object test) {
     try {
       run(
-          asked.store().isEmpty()
+          annotation.store().isEmpty()
               ? InstalledExtensions.installed()
-              : InstalledExtensions.withOnly(store(asked.store(), test)));
+              : InstalledExtensions.withOnly(store(annotation.store(), test)));
     } catch (NoClassDefFoundError e) {
       // minos-junit leaves out the libraries that only stores need.
       throw new AssertionError(
@@ -80,14 +87,14 @@ record StoreRun(LinearizabilityTest asked, long seed) implements TestTemplateInv
 
   private void run(InstalledExtensions extensions) {
     RunDescription description = description(extensions);
-    List<String> options = new ArrayList<>(List.of("--results", asked.results()));
-    options.addAll(List.of(asked.options()));
+    List<String> options = new ArrayList<>(List.of("--results", annotation.results()));
+    options.addAll(List.of(annotation.options()));
     StringBuilder reports = new StringBuilder();
-    // An IDE shows the address of a report as a link.
+    // An IDE shows the URI of a report as a link.
     Consumer<Path> link =
         folder -> reports.append("  report  " + folder.resolve("report.html").toUri() + "\n");
-    // The command line does not know the methods of a test.
-    boolean isRepeatable = asked.store().isEmpty();
+    // The command line cannot refer to a store that a test method creates.
+    boolean isRepeatable = annotation.store().isEmpty();
     // The output is also printed as it comes, since a run may take minutes.
     StringWriter text = new EchoedText();
     PrintWriter writer = new PrintWriter(text);
@@ -101,35 +108,39 @@ record StoreRun(LinearizabilityTest asked, long seed) implements TestTemplateInv
     }
   }
 
-  /** What the annotation says about this run, except its further options. */
+  /** Builds the run description from the annotation, except for its {@code options}. */
   RunDescription description(InstalledExtensions extensions) {
     String system = system(extensions);
     RunDescription run =
         RunDescription.EMPTY.with(RunOptions.SYSTEM, system).with(RunOptions.SEED, seed);
-    run = with(run, RunOptions.PROGRAM, asked.program());
+    run = with(run, RunOptions.PROGRAM, annotation.program());
     run = with(run, RunOptions.WORKLOAD, workload().orElse(""));
     run = with(run, RunOptions.FAULTS, faults().orElse(""));
-    run = with(run, RunOptions.TIME, asked.time());
-    run = with(run, RunOptions.RECOVERY, asked.recovery());
-    if (!asked.in().equals(IN) || canBeSimulated(system, extensions)) {
-      run = with(run, RunOptions.IN, asked.in());
+    run = with(run, RunOptions.TIME, annotation.time());
+    run = with(run, RunOptions.RECOVERY, annotation.recovery());
+    if (!annotation.in().equals(DEFAULT_WORLD) || canBeSimulated(system, extensions)) {
+      run = with(run, RunOptions.IN, annotation.in());
     }
-    return asked.nodes() == 0 ? run : run.with(RunOptions.NODES, Map.of("", asked.nodes()));
+    return annotation.nodes() == 0
+        ? run
+        : run.with(RunOptions.NODES, Map.of("", annotation.nodes()));
   }
 
   private static RunDescription with(RunDescription run, RunOption<?> option, String text) {
     try {
-      return text.isEmpty() ? run : run.withText(option, text);
+      return text.isEmpty() ? run : run.withParsed(option, text);
     } catch (IllegalArgumentException e) {
       throw new AssertionError(e.getMessage(), e);
     }
   }
 
   private String system(InstalledExtensions extensions) {
-    if (!asked.store().isEmpty()) {
+    if (!annotation.store().isEmpty()) {
       return extensions.systems().getFirst().name();
     }
-    return !asked.program().isEmpty() && asked.system().equals(SYSTEM) ? "exec" : asked.system();
+    return !annotation.program().isEmpty() && annotation.system().equals(DEFAULT_SYSTEM)
+        ? "exec"
+        : annotation.system();
   }
 
   private static boolean canBeSimulated(String system, InstalledExtensions extensions) {
@@ -141,26 +152,27 @@ record StoreRun(LinearizabilityTest asked, long seed) implements TestTemplateInv
   }
 
   private Optional<String> workload() {
-    return chosen(asked.workload(), WORKLOAD);
+    return effectiveValue(annotation.workload(), DEFAULT_WORKLOAD);
   }
 
   private Optional<String> faults() {
     boolean isScripted =
-        Stream.of(asked.options()).anyMatch(word -> word.startsWith("--fault-script"));
-    return chosen(asked.faults(), FAULTS).filter(names -> !isScripted || !names.equals(FAULTS));
+        Stream.of(annotation.options()).anyMatch(word -> word.startsWith("--fault-script"));
+    return effectiveValue(annotation.faults(), DEFAULT_FAULTS)
+        .filter(names -> !isScripted || !names.equals(DEFAULT_FAULTS));
   }
 
-  /** The defaults of the annotation fit the reference store; a store of the user has its own. */
-  private Optional<String> chosen(String value, String usual) {
-    boolean isOwn = !asked.program().isEmpty() || !asked.store().isEmpty();
-    return isOwn && value.equals(usual) ? Optional.empty() : Optional.of(value);
+  /** The annotation's defaults suit the reference store; a user's store has its own defaults. */
+  private Optional<String> effectiveValue(String value, String annotationDefault) {
+    boolean isUserStore = !annotation.program().isEmpty() || !annotation.store().isEmpty();
+    return isUserStore && value.equals(annotationDefault) ? Optional.empty() : Optional.of(value);
   }
 
   /**
    * Calls the method that creates the store.
    *
-   * @param test the instance of the test class; a nested test may also use a static method of a
-   *     class around it
+   * @param test the instance of the test class; a nested test may also use a static method of an
+   *     enclosing class
    */
   private static SystemUnderTest store(String method, Object test) {
     Optional<Method> found = Optional.empty();

@@ -27,17 +27,17 @@ import minos.report.picture.ChartFrame;
 /**
  * The period of a run during which a fault was active.
  *
- * @param kind what it really was: {@code partition-halves}
+ * @param kind the concrete kind of fault: {@code partition-halves}
  * @param label kind and target in a few words: {@code partition-halves n1 | n2 n3}
- * @param requested when Minos began to inject it
- * @param from when it was proven or else requested, in nanoseconds since the run began
+ * @param requestedNanos when Minos began to inject the fault
+ * @param from when it was proven, or else when it was requested, in nanoseconds since the run began
  * @param to when it was healed; the end of the run if it never was
- * @param exposure what kept it from testing the store
+ * @param exposure why the fault did not test the store, if it did not
  */
 public record FaultPeriod(
     String kind,
     String label,
-    long requested,
+    long requestedNanos,
     long from,
     long to,
     Proof proof,
@@ -45,32 +45,37 @@ public record FaultPeriod(
     implements ChartFrame.Band {
 
   /**
-   * What shows that a fault happened.
+   * The evidence that a fault happened.
    *
-   * @param applicable whether it found something to hit; otherwise it needs no proof
+   * @param applicable whether the fault had a target; otherwise it needs no proof
    * @param proven whether there is evidence that it took effect
    * @param healed whether there is evidence that it was undone
-   * @param lines what was observed
+   * @param lines the observations
    */
   public record Proof(boolean applicable, boolean proven, boolean healed, List<String> lines) {}
 
   private static final String POWER_LOSS = "power-loss";
 
   /**
-   * @param end of the run, for a fault that was never healed
+   * Creates the period of a recorded fault.
+   *
+   * @param end the end of the run, used if the fault was never healed
    */
   public static FaultPeriod of(FaultRecord fault, long end) {
     List<String> evidence = new ArrayList<>(fault.injection().evidence());
     fault.healing().evidence().forEach(line -> evidence.add("healed: " + line));
     fault.errors().forEach(line -> evidence.add("error: " + line));
-    fault.exposure().missed().ifPresent(why -> evidence.addFirst("not effective: " + why));
-    fault.exposure().unobserved().ifPresent(why -> evidence.addFirst("not observed: " + why));
+    fault
+        .exposure()
+        .ineffectiveReason()
+        .ifPresent(why -> evidence.addFirst("not effective: " + why));
+    fault.exposure().unobservedReason().ifPresent(why -> evidence.addFirst("not observed: " + why));
     return new FaultPeriod(
         fault.label(),
         (fault.label() + " " + target(fault)).strip(),
-        fault.askedNanos(),
-        Objects.requireNonNullElse(fault.appliedNanos(), fault.askedNanos()),
-        Objects.requireNonNullElse(fault.healedNanos(), Math.max(end, fault.askedNanos())),
+        fault.requestedNanos(),
+        Objects.requireNonNullElse(fault.appliedNanos(), fault.requestedNanos()),
+        Objects.requireNonNullElse(fault.healedNanos(), Math.max(end, fault.requestedNanos())),
         new Proof(!fault.hitNobody(), fault.proven(), fault.healed(), evidence),
         fault.exposure());
   }
@@ -89,7 +94,7 @@ public record FaultPeriod(
           new FaultPeriod(
               first.kind,
               first.label,
-              first.requested,
+              first.requestedNanos,
               first.from,
               to,
               first.proof,
@@ -103,14 +108,14 @@ public record FaultPeriod(
     return proof.proven();
   }
 
-  /** Whether it hit what it was aimed at. */
+  /** Whether the fault hit its intended target. */
   public boolean effective() {
-    return proof.proven() && exposure.missed().isEmpty();
+    return proof.proven() && exposure.ineffectiveReason().isEmpty();
   }
 
-  /** Whether clients could have seen its harm. */
+  /** Whether clients could have seen any damage from the fault. */
   public boolean observed() {
-    return proof.proven() && exposure.unobserved().isEmpty();
+    return proof.proven() && exposure.unobservedReason().isEmpty();
   }
 
   /**
@@ -121,15 +126,18 @@ public record FaultPeriod(
     if (kind.startsWith(POWER_LOSS)) {
       return POWER_LOSS;
     }
-    return Fault.recorded(kind)
+    return Fault.fromRecordedLabel(kind)
         .filter(fault -> fault.family() == Family.CUSTOM)
         .map(fault -> fault.type().label())
         .orElseGet(() -> kind.split("[- ]", 2)[0]);
   }
 
-  /** What the fault hit, unless its name says so: {@code n5 73 ms}. */
+  /**
+   * Describes the fault's target, such as {@code n5 73 ms}, unless the fault's name already
+   * includes it.
+   */
   private static String target(FaultRecord fault) {
-    String unit = fault.fault().type().trouble().map(Trouble::unit).orElse("");
+    String unit = fault.fault().type().packetFault().map(Trouble::unit).orElse("");
     return switch (fault.value()) {
       case null -> "";
       case FaultValue.Nodes(List<String> names) ->
@@ -138,18 +146,19 @@ public record FaultPeriod(
               ? ""
               : String.join(" ", names);
       case FaultValue.Amounts(Map<String, Long> amounts) ->
-          each(amounts, amount -> amount + " " + unit);
+          formatPerNode(amounts, amount -> amount + " " + unit);
       case FaultValue.Changes(Map<String, NodeChange> changes) ->
-          each(new TreeMap<>(changes), NodeChange::label);
+          formatPerNode(new TreeMap<>(changes), NodeChange::label);
       case FaultValue.CutLinks(Grudge grudge) ->
           groups(grudge.drops())
-              .orElseGet(() -> each(grudge.drops(), nodes -> "drops " + String.join(" ", nodes)));
+              .orElseGet(
+                  () -> formatPerNode(grudge.drops(), nodes -> "drops " + String.join(" ", nodes)));
     };
   }
 
-  private static <T> String each(Map<String, T> byNode, Function<T, String> words) {
+  private static <T> String formatPerNode(Map<String, T> byNode, Function<T, String> formatter) {
     return byNode.entrySet().stream()
-        .map(node -> node.getKey() + " " + words.apply(node.getValue()))
+        .map(node -> node.getKey() + " " + formatter.apply(node.getValue()))
         .collect(Collectors.joining(", "));
   }
 
@@ -159,18 +168,21 @@ public record FaultPeriod(
     drops.forEach(
         (node, dropped) -> byDropped.computeIfAbsent(dropped, any -> new ArrayList<>()).add(node));
     StringJoiner groups = new StringJoiner(" | ");
-    boolean areApart = byDropped.size() > 1;
+    boolean isCompletePartition = byDropped.size() > 1;
     for (Map.Entry<Set<String>, List<String>> group : byDropped.entrySet()) {
       Set<String> others = new HashSet<>(drops.keySet());
       group.getValue().forEach(others::remove);
-      areApart &= group.getKey().equals(others);
+      isCompletePartition &= group.getKey().equals(others);
       groups.add(String.join(" ", group.getValue()));
     }
-    return areApart ? Optional.of(groups.toString()) : Optional.empty();
+    return isCompletePartition ? Optional.of(groups.toString()) : Optional.empty();
   }
 
-  /** Counts from the request on: a killed process is gone before its end is proven. */
+  /**
+   * Whether the fault overlaps a period. The fault counts from its request, since a killed process
+   * is gone before its exit is proven.
+   */
   public boolean overlaps(long begin, long end) {
-    return requested <= end && to >= begin;
+    return requestedNanos <= end && to >= begin;
   }
 }

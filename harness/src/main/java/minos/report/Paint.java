@@ -10,21 +10,21 @@ public enum Paint {
 
   public String verdict(Validity validity, String text) {
     return switch (validity) {
-      case VALID -> in("1;32", text);
-      case UNKNOWN -> in("1;33", text);
-      case INVALID -> in("1;31", text);
+      case VALID -> styled("1;32", text);
+      case UNKNOWN -> styled("1;33", text);
+      case INVALID -> styled("1;31", text);
     };
   }
 
   public String refused(String text) {
-    return in("31", text);
+    return styled("31", text);
   }
 
   public String quiet(String text) {
-    return in("2", text);
+    return styled("2", text);
   }
 
-  private String in(String code, String text) {
+  private String styled(String code, String text) {
     return switch (this) {
       case NONE -> text;
       case ANSI -> "\u001b[" + code + "m" + text + "\u001b[0m";
@@ -32,28 +32,28 @@ public enum Paint {
   }
 
   /**
-   * Replaces control characters by codes such as {@code \\u001b}, so that text from outside cannot
-   * control the terminal; newlines and tabs become blanks.
+   * Replaces control characters with escapes such as {@code \\u001b}, so that untrusted text cannot
+   * control the terminal; newlines and tabs become spaces.
    */
   public static String harmless(String text) {
-    if (text.chars().noneMatch(Paint::controls)) {
+    if (text.chars().noneMatch(Paint::isControl)) {
       return text;
     }
-    StringBuilder shown = new StringBuilder();
+    StringBuilder escaped = new StringBuilder();
     for (int i = 0; i < text.length(); i++) {
       char c = text.charAt(i);
       if (c == '\n' || c == '\r' || c == '\t') {
-        shown.append(' ');
-      } else if (controls(c)) {
-        shown.append(String.format(Locale.ROOT, "\\u%04x", (int) c));
+        escaped.append(' ');
+      } else if (isControl(c)) {
+        escaped.append(String.format(Locale.ROOT, "\\u%04x", (int) c));
       } else {
-        shown.append(c);
+        escaped.append(c);
       }
     }
-    return shown.toString();
+    return escaped.toString();
   }
 
-  private static boolean controls(int c) {
+  private static boolean isControl(int c) {
     return switch (Character.getType(c)) {
       case Character.CONTROL,
           Character.FORMAT,

@@ -23,37 +23,39 @@ public final class VerdictReasons {
   /**
    * Returns the reasons as whole sentences without control characters, the most important first.
    *
-   * @param whole the file or option that lists all reasons
-   * @param words puts a reason into words
+   * @param fullListSource the file or option that lists all reasons
+   * @param formatter formats a reason
    */
   public static List<String> of(
       Verdict verdict,
       Optional<Contradiction> shown,
-      String whole,
-      Function<Reason, String> words) {
+      String fullListSource,
+      Function<Reason, String> formatter) {
     List<Contradiction> all = Contradiction.all(verdict);
     List<String> lines = new ArrayList<>();
-    shown.ifPresent(found -> {
-      lines.add(words.apply(found.keyedSentence()));
-      otherKeys(all, found, whole).ifPresent(lines::add);
+    shown.ifPresent(contradiction -> {
+      lines.add(formatter.apply(contradiction.keyedSentence()));
+      otherKeys(all, contradiction, fullListSource).ifPresent(lines::add);
     });
     List<Reason> others =
-        Reasons.in(verdict.reasons()).stream()
+        Reasons.unwrap(verdict.reasons()).stream()
             .filter(reason ->
-                all.stream().noneMatch(found -> reason.toString().endsWith(found.sentence())))
+                all.stream()
+                    .noneMatch(
+                        contradiction -> reason.toString().endsWith(contradiction.sentence())))
             .toList();
-    others.stream().limit(REASONS_MAX).map(words).forEach(lines::add);
+    others.stream().limit(REASONS_MAX).map(formatter).forEach(lines::add);
     if (others.size() > REASONS_MAX) {
-      lines.add(others.size() - REASONS_MAX + " more reasons: see " + whole);
+      lines.add(others.size() - REASONS_MAX + " more reasons: see " + fullListSource);
     }
     return lines.stream().map(Paint::harmless).toList();
   }
 
   private static Optional<String> otherKeys(
-      List<Contradiction> all, Contradiction shown, String whole) {
+      List<Contradiction> all, Contradiction shown, String fullListSource) {
     List<String> keys =
         all.stream()
-            .map(found -> String.valueOf(found.key()))
+            .map(contradiction -> String.valueOf(contradiction.key()))
             .filter(key -> !key.equals(String.valueOf(shown.key())))
             .toList();
     if (keys.isEmpty()) {
@@ -67,7 +69,7 @@ public final class VerdictReasons {
             + rest
             + (keys.size() == 1 ? " also has a contradiction" : " also have contradictions")
             + "; see "
-            + whole
+            + fullListSource
             + ".");
   }
 }

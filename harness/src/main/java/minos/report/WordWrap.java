@@ -14,14 +14,14 @@ public final class WordWrap {
   private WordWrap() {}
 
   /**
-   * Wraps text that follows a label; all lines begin in the same column.
+   * Wraps text after a label, with a hanging indent.
    *
-   * @param columns maximum line width, the first word included
+   * @param columns the maximum line width, including the label
    */
-  public static List<String> hanging(String first, String text, int columns) {
+  public static List<String> hanging(String label, String text, int columns) {
     List<String> lines = new ArrayList<>();
-    for (String line : of(text, columns - first.length())) {
-      lines.add((lines.isEmpty() ? first : " ".repeat(first.length())) + line);
+    for (String line : of(text, columns - label.length())) {
+      lines.add((lines.isEmpty() ? label : " ".repeat(label.length())) + line);
     }
     return lines;
   }

@@ -21,56 +21,60 @@ public record OccurrenceShrinker(
     RecordedRun recorded, Workload workload, SystemUnderTest system, ShrinkDeadline deadline) {
 
   /**
-   * Returns the occurrence with a scenario; that is the whole run if nothing smaller fails in time.
+   * Returns the occurrence with a scenario attached. The scenario is the whole run if no smaller
+   * run fails before the deadline.
    */
-  public Occurrence shrink(Occurrence seen) throws FileAccessException {
+  public Occurrence shrink(Occurrence occurrence) throws FileAccessException {
     if (deadline.isOver()) {
-      return whole(seen, 0);
+      return withWholeRun(occurrence, 0);
     }
 
-    Optional<Finding> wanted =
+    Optional<Finding> targetFinding =
         RecordedFailure.findings(recorded, workload, deadline).stream()
-            .filter(it -> shows(it, seen))
+            .filter(it -> hasSameSymptom(it, occurrence))
             .findFirst();
-    if (wanted.isEmpty()) {
-      return whole(seen, 0);
+    if (targetFinding.isEmpty()) {
+      return withWholeRun(occurrence, 0);
     }
     try (TemporaryResultsFolder files = TemporaryResultsFolder.create()) {
-      RecordedFailure.Shrunk shrunk =
-          RecordedFailure.of(recorded, wanted.get(), workload, system)
+      RecordedFailure.ShrinkOutcome shrunk =
+          RecordedFailure.of(recorded, targetFinding.get(), workload, system)
               .shrink(true, files, deadline, RealTrials.Listener.NONE);
 
       return shrunk
-          .scenario(Optional.of(wanted.get().symptomClass().fingerprint()))
-          .map(it -> shrunkTo(it, shrunk, seen))
-          .orElseGet(() -> whole(seen, (int) shrunk.runs()));
+          .scenario(Optional.of(targetFinding.get().symptomClass().fingerprint()))
+          .map(it -> shrunkTo(it, shrunk, occurrence))
+          .orElseGet(() -> withWholeRun(occurrence, (int) shrunk.runs()));
     }
   }
 
-  private boolean shows(Finding finding, Occurrence seen) {
-    return Symptom.of(finding, seen.symptom().store(), workload.name()).equals(seen.symptom());
+  private boolean hasSameSymptom(Finding finding, Occurrence occurrence) {
+    return Symptom.of(finding, occurrence.symptom().store(), workload.name())
+        .equals(occurrence.symptom());
   }
 
   /**
-   * @param passed runs with parts of it
+   * Attaches the whole run as the scenario.
+   *
+   * @param passedRuns the number of smaller runs that were tried and did not fail
    */
-  private Occurrence whole(Occurrence seen, int passed) {
-    Test test = recorded.testAsFarAsRun();
+  private Occurrence withWholeRun(Occurrence occurrence, int passedRuns) {
+    Test test = recorded.testWithoutUnusedBallast();
     Optional<FaultScript> faults =
         RecordedFailure.schedule(recorded, system).script(false).map(FaultScript::withoutConflicts);
     Test scripted =
-        test.with(test.faults().scripted(faults))
-            .checkingNodes(seen.symptom().kind() == Finding.Kind.CRASH);
-    return seen.with(Optional.of(Scenario.of(scripted, 0, passed, Optional.empty())));
+        test.with(test.faults().withScript(faults))
+            .withNodeChecks(occurrence.symptom().kind() == Finding.Kind.CRASH);
+    return occurrence.with(Optional.of(Scenario.of(scripted, 0, passedRuns, Optional.empty())));
   }
 
   private static Occurrence shrunkTo(
-      Scenario scenario, RecordedFailure.Shrunk shrunk, Occurrence seen) {
-    // If it does not fail again, the runs with fewer faults may have passed by luck.
-    boolean isMinimal = shrunk.isMinimal() && scenario.failed() > 0;
+      Scenario scenario, RecordedFailure.ShrinkOutcome shrunk, Occurrence occurrence) {
+    // If the scenario does not fail again, the runs with fewer faults may have passed by luck.
+    boolean isMinimal = shrunk.isMinimal() && scenario.failedRuns() > 0;
     return new Occurrence(
-        seen.symptom(),
-        seen.why(),
+        occurrence.symptom(),
+        occurrence.reason(),
         scenario.faultGroups(),
         isMinimal,
         isMinimal ? shrunk.otherTriggers() : List.of(),

@@ -32,27 +32,30 @@ import minos.shrink.ShrinkDeadline;
 import minos.shrink.Shrinker;
 
 /**
- * A recorded run, and the finding that shrinking must keep.
+ * A recorded run, and the finding that shrinking must preserve.
  *
- * @param run its test is the pattern of all smaller ones
+ * @param run holds the test that is the template for all smaller runs
  */
 public record RecordedFailure(
-    RunnableTest run, Finding wanted, FailedRun<Optional<FinishedRun>> whole) {
+    RunnableTest run, Finding targetFinding, FailedRun<Optional<FinishedRun>> originalRun) {
 
   /**
-   * @param isComplete whether everything smaller was tried
+   * The result of shrinking.
+   *
+   * @param isComplete whether all smaller candidates were tried
    * @param isMinimal see {@link Shrinker#hasMinimalGroups}
-   * @param others the first run with each other finding, by the title of that
+   * @param otherFindingRuns for every different finding that came up, the first run that had it,
+   *     keyed by the finding's title
    */
-  public record Shrunk(
+  public record ShrinkOutcome(
       RealTrials.Result<Optional<FinishedRun>> result,
       long runs,
       boolean isComplete,
       boolean isMinimal,
       List<String> otherTriggers,
-      Map<String, FinishedRun> others) {
+      Map<String, FinishedRun> otherFindingRuns) {
 
-    /** Empty if no smaller run has failed. */
+    /** Returns the smallest failed run as a scenario; empty if no smaller run failed. */
     public Optional<Scenario> scenario(Optional<String> fingerprint) {
       return result
           .smallest()
@@ -62,15 +65,19 @@ public record RecordedFailure(
     }
   }
 
-  /** Checks a run again, since its files only name the operations of a contradiction. */
+  /**
+   * Returns the findings of a run. Checks its history again, since the stored files only name the
+   * operations of a contradiction.
+   */
   public static List<Finding> findings(
       RecordedRun recorded, Workload workload, ShrinkDeadline deadline) throws FileAccessException {
     Limits limits =
         new Limits(Duration.ofNanos(deadline.budgetNanos() / 2), Limits.DEFAULT.memoryBytes());
-    Checker checker = RunChecker.of(workload, recorded.testAsFarAsRun().workloadOptions());
+    Checker checker =
+        RunChecker.of(workload, recorded.testWithoutUnusedBallast().workloadOptions());
     Verdict verdict = new TimedCheck(limits).check(recorded.history(), checker).verdict();
     List<Finding> findings =
-        VerdictJson.ofRun(recorded.folder())
+        VerdictJson.readRunOutcome(recorded.folder())
             .orElse(Outcome.EMPTY)
             .withHistory(verdict, recorded.history().operations())
             .distinctFindings();
@@ -83,18 +90,19 @@ public record RecordedFailure(
   }
 
   public static RecordedFailure of(
-      RecordedRun recorded, Finding wanted, Workload workload, SystemUnderTest system)
+      RecordedRun recorded, Finding targetFinding, Workload workload, SystemUnderTest system)
       throws FileAccessException {
-    Test test = recorded.testAsFarAsRun();
+    Test test = recorded.testWithoutUnusedBallast();
     return new RecordedFailure(
         new RunnableTest(test, workload, system),
-        wanted,
+        targetFinding,
         new FailedRun<>(
             schedule(recorded, system),
             recorded.history(),
-            ShrinkCandidateRun.contradiction(wanted),
-            ShrinkCandidateRun.moments(wanted, VerdictJson.wrongBallastNanos(recorded.folder())),
-            ShrinkCandidateRun.mishaps(recorded.folder(), test),
+            ShrinkCandidateRun.contradiction(targetFinding),
+            ShrinkCandidateRun.findingNanos(
+                targetFinding, VerdictJson.wrongBallastNanos(recorded.folder())),
+            ShrinkCandidateRun.messageFaults(recorded.folder(), test),
             Optional.empty()));
   }
 
@@ -105,60 +113,64 @@ public record RecordedFailure(
   }
 
   /**
-   * @param isForSuite whether to look for a regression test: any symptom of its class will do, and
-   *     the workload makes the operations, since a few fixed ones miss the bug once the timing
-   *     changes
+   * Searches for the smallest run that still has the finding.
+   *
+   * @param isForSuite whether to look for a regression test. Then any symptom of the same class
+   *     counts, and the workload generates the operations, since a few fixed operations miss the
+   *     bug once the timing changes
    * @param files receives the failed runs
    */
-  public Shrunk shrink(
+  public ShrinkOutcome shrink(
       boolean isForSuite,
       TemporaryResultsFolder files,
       ShrinkDeadline deadline,
       RealTrials.Listener progress) {
     SystemUnderTest system = run.system();
-    ShrinkCandidateRun.Setting setting =
-        new ShrinkCandidateRun.Setting(
+    ShrinkCandidateRun.Context context =
+        new ShrinkCandidateRun.Context(
             run.test(),
             run.workload(),
             system,
             files,
-            wanted,
+            targetFinding,
             isForSuite,
             new ConcurrentSkipListMap<>());
     RealTrials<Optional<FinishedRun>> trials =
         new RealTrials<>(
-            isForSuite ? whole.withoutItsOperations() : whole,
+            isForSuite ? originalRun.asScenario() : originalRun,
             !system.clientsSwitchNodes(),
-            runsAtATime(),
+            parallelism(),
             deadline,
-            schedule -> new ShrinkCandidateRun(setting, schedule),
+            schedule -> new ShrinkCandidateRun(context, schedule),
             progress);
     boolean fixedNodes = system.definedNodes().isPresent() || system.roles().areNamed();
     Shrinker shrinker =
         new Shrinker(
-            whole.schedule(), trials, false, fixedNodes, (what, before, after, runs) -> {});
+            originalRun.schedule(), trials, false, fixedNodes, (what, before, after, runs) -> {});
     List<String> otherTriggers = List.of();
     if (isForSuite) {
       shrinker.withoutNewPauses().reduceFaultGroups();
       otherTriggers =
-          wanted.kind() == Finding.Kind.CONTRADICTION ? trials.otherTriggers() : List.of();
+          targetFinding.kind() == Finding.Kind.CONTRADICTION
+              ? trials.findOtherTriggers()
+              : List.of();
     }
     RunSchedule unused = shrinker.run();
     boolean isComplete = !trials.isOver();
-    return new Shrunk(
-        trials.result(),
+    return new ShrinkOutcome(
+        trials.measureResult(),
         trials.count(),
         isComplete,
         shrinker.hasMinimalGroups(),
         otherTriggers,
-        setting.others());
+        context.otherFindingRuns());
   }
 
   /**
-   * One per core in containers, and two per core outside, since programs mostly wait; always 1 if
-   * the system allows only one.
+   * The number of parallel runs: one per core in containers, and two per core outside, since
+   * programs mostly wait. Always 1 if the system allows no parallel runs.
    */
-  public int runsAtATime() {
+  public int parallelism() {
     World world = run.test().deployment().world();
     int cores = Runtime.getRuntime().availableProcessors();
     if (!run.system().runsSideBySide(world)) {

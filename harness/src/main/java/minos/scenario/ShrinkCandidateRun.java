@@ -26,43 +26,51 @@ import minos.shrink.FailedRun;
 import minos.shrink.RunSchedule;
 import minos.shrink.ScheduleExecution;
 
-/** Runs a schedule with all files of a run, and keeps them only if it has failed. */
+/**
+ * Runs a schedule, writing all the usual files of a run, and keeps the files only if the run fails.
+ */
 final class ShrinkCandidateRun implements ScheduleExecution<Optional<FinishedRun>> {
-  private final Setting setting;
+  private final Context context;
   private final RunSchedule schedule;
   private final RunExecution execution;
 
   /**
    * What all runs of a shrink have in common.
    *
-   * @param pattern the recorded test, for all settings that are not in a schedule
-   * @param wanted the finding that a run must have to count as failed
-   * @param keepsOnlyClass whether any symptom of its class will do
-   * @param others receives the first run with each other finding, by the title of that
+   * @param templateTest the recorded test, which supplies all settings that are not in a schedule
+   * @param targetFinding the finding that a run must have to count as failed
+   * @param matchesBySymptomClass whether any symptom of the same class counts, too
+   * @param otherFindingRuns for every different finding, receives the first run that has it, keyed
+   *     by the finding's title
    */
-  record Setting(
-      Test pattern,
+  record Context(
+      Test templateTest,
       Workload workload,
       SystemUnderTest system,
       TemporaryResultsFolder files,
-      Finding wanted,
-      boolean keepsOnlyClass,
-      Map<String, FinishedRun> others) {
-    /** Also for the stored test: without its check of the nodes, a replay would not fail. */
+      Finding targetFinding,
+      boolean matchesBySymptomClass,
+      Map<String, FinishedRun> otherFindingRuns) {
+    /**
+     * Builds the test for a schedule, both to run and to store: without the check of the nodes, the
+     * replay of a crash would not fail.
+     */
     Test test(RunSchedule schedule) {
-      return schedule.toTest(pattern).checkingNodes(wanted.kind() == Finding.Kind.CRASH);
+      return schedule
+          .toTest(templateTest)
+          .withNodeChecks(targetFinding.kind() == Finding.Kind.CRASH);
     }
   }
 
-  ShrinkCandidateRun(Setting setting, RunSchedule schedule) {
-    this.setting = setting;
+  ShrinkCandidateRun(Context context, RunSchedule schedule) {
+    this.context = context;
     this.schedule = schedule;
     RunRequest request =
         RunRequest.of(
-                setting.test(schedule),
-                setting.workload(),
-                setting.system(),
-                setting.files().folder())
+                context.test(schedule),
+                context.workload(),
+                context.system(),
+                context.files().folder())
             .with(RunRequest.Mode.FAIL_FAST, true);
     this.execution = new RunExecution(request, RunListener.NONE);
   }
@@ -73,43 +81,43 @@ final class ShrinkCandidateRun implements ScheduleExecution<Optional<FinishedRun
     try {
       finished = execution.execute();
     } catch (ClusterFailed | FileAccessException | RuntimeException e) {
-      return new Ending.Aborted<>(String.valueOf(e.getMessage()), execution.isCutOff());
+      return new Ending.Aborted<>(String.valueOf(e.getMessage()), execution.isAborted());
     }
     List<Finding> findings = finished.outcome().distinctFindings();
-    Optional<Finding> same = findings.stream().filter(this::isWanted).findFirst();
-    if (same.isEmpty()) {
+    Optional<Finding> matchingFinding = findings.stream().filter(this::matchesTarget).findFirst();
+    if (matchingFinding.isEmpty()) {
       if (findings.isEmpty()
-          || execution.isCutOff()
-          || setting.others().containsKey(findings.getFirst().title())) {
+          || execution.isAborted()
+          || context.otherFindingRuns().containsKey(findings.getFirst().title())) {
         TemporaryResultsFolder.delete(finished.folder());
       } else {
-        setting.others().put(findings.getFirst().title(), finished);
+        context.otherFindingRuns().put(findings.getFirst().title(), finished);
       }
-      return execution.isCutOff() ? new Ending.Aborted<>("", true) : new Ending.Passed<>();
+      return execution.isAborted() ? new Ending.Aborted<>("", true) : new Ending.Passed<>();
     }
-    RunSchedule executed = schedule.executed(finished.history());
+    RunSchedule executed = schedule.executedPrefix(finished.history());
     return new Ending.Failed<>(
         new FailedRun<>(
             executed,
             finished.history(),
-            contradiction(same.get()),
-            moments(
-                same.get(),
+            contradiction(matchingFinding.get()),
+            findingNanos(
+                matchingFinding.get(),
                 finished.coverage().depth().ballast().contradiction().stream()
                     .map(Depth.Answer::nanos)
                     .toList()),
-            mishaps(finished.folder(), setting.pattern()),
-            Optional.of(of(executed, finished))));
+            messageFaults(finished.folder(), context.templateTest()),
+            Optional.of(withExecutedSchedule(executed, finished))));
   }
 
   /**
    * Returns the outcome with a test that has only the executed operations and faults, so that a
    * repetition does the same.
    */
-  private FinishedRun of(RunSchedule executed, FinishedRun finished) {
+  private FinishedRun withExecutedSchedule(RunSchedule executed, FinishedRun finished) {
     return new FinishedRun(
         finished.folder(),
-        finished.info().of(setting.test(executed)),
+        finished.info().withTest(context.test(executed)),
         finished.history(),
         finished.outcome(),
         finished.faults(),
@@ -121,12 +129,12 @@ final class ShrinkCandidateRun implements ScheduleExecution<Optional<FinishedRun
    * Removing operations changes a symptom: without a later read, a stale read looks like a lost
    * write.
    */
-  private boolean isWanted(Finding found) {
+  private boolean matchesTarget(Finding finding) {
     boolean repeatsOperations =
-        schedule.load().isEmpty() && setting.wanted().check() == RunCheck.HISTORY;
-    return setting.wanted().matches(found)
-        || ((repeatsOperations || setting.keepsOnlyClass())
-            && found.symptomClass().equals(setting.wanted().symptomClass()));
+        schedule.generatedLoad().isEmpty() && context.targetFinding().check() == RunCheck.HISTORY;
+    return context.targetFinding().matches(finding)
+        || ((repeatsOperations || context.matchesBySymptomClass())
+            && finding.symptomClass().equals(context.targetFinding().symptomClass()));
   }
 
   /** The operations of the history that show a finding. */
@@ -136,17 +144,17 @@ final class ShrinkCandidateRun implements ScheduleExecution<Optional<FinishedRun
         : List.of();
   }
 
-  /** When a finding showed that is not in the history. */
-  static List<Long> moments(Finding finding, List<Long> ofBallast) {
+  /** Returns the times at which a finding outside the history became visible. */
+  static List<Long> findingNanos(Finding finding, List<Long> wrongBallastNanos) {
     return finding.check() == RunCheck.BALLAST
-        ? ofBallast
+        ? wrongBallastNanos
         : finding.evidence().nanos().stream().map(nanos -> Math.max(0, nanos)).boxed().toList();
   }
 
   /** Messages that were lost, duplicated or late; none if the log cannot be read. */
-  static List<Mishap> mishaps(RunFolder run, Test test) {
+  static List<Mishap> messageFaults(RunFolder run, Test test) {
     try {
-      return MessageDeliveryFaults.in(run.nodes(), test.nodeNames());
+      return MessageDeliveryFaults.readFromLogs(run.nodes(), test.nodeNames());
     } catch (IOException e) {
       return List.of();
     }
@@ -154,6 +162,6 @@ final class ShrinkCandidateRun implements ScheduleExecution<Optional<FinishedRun
 
   @Override
   public void cutOff() {
-    execution.cutOff();
+    execution.abort();
   }
 }

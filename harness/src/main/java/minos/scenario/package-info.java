@@ -1,4 +1,4 @@
-/** Makes a scenario of a failed run, for {@code minos shrink} and for suites. */
+/** Turns a failed run into a scenario, for {@code minos shrink} and for suites. */
 @NullMarked
 package minos.scenario;
 

@@ -17,20 +17,20 @@ import minos.text.UrlPath;
 
 /** Compares the settings and results of two runs, and marks differences. */
 final class ComparePage {
-  private static final String NANOS = "Nanos";
+  private static final String NANOS_SUFFIX = "Nanos";
 
   private ComparePage() {}
 
   static WebResponse of(ResultsPathResolver resolver, QueryString query) throws IOException {
-    Optional<Path> a = resolver.findFolder(UrlPath.encode(query.text("a")));
-    Optional<Path> b = resolver.findFolder(UrlPath.encode(query.text("b")));
-    if (a.isEmpty() || b.isEmpty() || query.text("a").isEmpty() || query.text("b").isEmpty()) {
+    Optional<Path> a = resolver.findFolder(UrlPath.encode(query.string("a")));
+    Optional<Path> b = resolver.findFolder(UrlPath.encode(query.string("b")));
+    if (a.isEmpty() || b.isEmpty() || query.string("a").isEmpty() || query.string("b").isEmpty()) {
       return WebResponse.error(400, "select two runs to compare, one as a and one as b");
     }
     MarkupWriter markup = PageLayout.begin("Compare runs");
-    table(markup, query, "Verdict", verdict(a.get()), verdict(b.get()));
-    table(markup, query, "Statistics", figures(a.get()), figures(b.get()));
-    table(markup, query, "Test", test(a.get()), test(b.get()));
+    table(markup, query, "Verdict", verdictRows(a.get()), verdictRows(b.get()));
+    table(markup, query, "Statistics", statisticsRows(a.get()), statisticsRows(b.get()));
+    table(markup, query, "Test", testRows(a.get()), testRows(b.get()));
     return WebResponse.page(PageLayout.end(markup));
   }
 
@@ -45,21 +45,23 @@ final class ComparePage {
     markup.leaf("th", "");
     for (String side : List.of("a", "b")) {
       markup.open("th").text(side + ": ");
-      markup.leaf("a", query.text(side), "href", PageLayout.reportOf(query.text(side))).close();
+      markup
+          .leaf("a", query.string(side), "href", PageLayout.reportUrl(query.string(side)))
+          .close();
     }
     markup.close();
     Set<String> names = new LinkedHashSet<>(a.keySet());
     names.addAll(b.keySet());
     for (String name : names) {
-      String one = a.getOrDefault(name, "");
-      String other = b.getOrDefault(name, "");
-      markup.open("tr", "class", one.equals(other) ? "same" : "differs").leaf("td", name);
-      markup.leaf("td", one).leaf("td", other).close();
+      String valueA = a.getOrDefault(name, "");
+      String valueB = b.getOrDefault(name, "");
+      markup.open("tr", "class", valueA.equals(valueB) ? "same" : "differs").leaf("td", name);
+      markup.leaf("td", valueA).leaf("td", valueB).close();
     }
     markup.close().close();
   }
 
-  private static Map<String, String> verdict(Path run) throws IOException {
+  private static Map<String, String> verdictRows(Path run) throws IOException {
     JsonNode verdict = json(run, StoredJsonFormat.VERDICT);
     Map<String, String> rows = new TreeMap<>();
     rows.put("verdict", verdict.path("verdict").asText("unfinished"));
@@ -67,7 +69,7 @@ final class ComparePage {
     return rows;
   }
 
-  private static Map<String, String> test(Path run) throws IOException {
+  private static Map<String, String> testRows(Path run) throws IOException {
     Map<String, String> rows = new TreeMap<>();
     JsonNode info = json(run, StoredJsonFormat.RUN);
     flatten("", info.path("test"), rows);
@@ -77,7 +79,7 @@ final class ComparePage {
   }
 
   /** Statistics, latencies by function, and the longest recovery from each kind of fault. */
-  private static Map<String, String> figures(Path run) throws IOException {
+  private static Map<String, String> statisticsRows(Path run) throws IOException {
     JsonNode figures = json(run, StoredJsonFormat.FIGURES);
     Map<String, String> rows = new TreeMap<>();
     for (Map.Entry<String, JsonNode> field : figures.properties()) {
@@ -100,17 +102,20 @@ final class ComparePage {
     }
     recovery.forEach((fault, nanos) ->
         rows.put(
-            "recovery from " + fault, nanos == Long.MAX_VALUE ? "never" : RunTable.nanos(nanos)));
+            "recovery from " + fault,
+            nanos == Long.MAX_VALUE ? "never" : RunTable.formatNanos(nanos)));
     return rows;
   }
 
   private static void put(String name, JsonNode value, Map<String, String> rows) {
     if (name.equals("nanos")) {
-      rows.put("time", RunTable.nanos(value.asLong()));
-    } else if (name.endsWith(NANOS) && value.isNumber()) {
-      rows.put(name.substring(0, name.length() - NANOS.length()), RunTable.nanos(value.asLong()));
+      rows.put("time", RunTable.formatNanos(value.asLong()));
+    } else if (name.endsWith(NANOS_SUFFIX) && value.isNumber()) {
+      rows.put(
+          name.substring(0, name.length() - NANOS_SUFFIX.length()),
+          RunTable.formatNanos(value.asLong()));
     } else if (name.endsWith("availability") && value.isNumber()) {
-      rows.put(name, RunTable.share(value.asDouble()));
+      rows.put(name, RunTable.formatShare(value.asDouble()));
     } else if (name.equals("rate")) {
       rows.put("ops/s", "%.1f".formatted(value.asDouble()));
     } else {
@@ -118,10 +123,10 @@ final class ComparePage {
     }
   }
 
-  private static void flatten(String before, JsonNode node, Map<String, String> rows) {
+  private static void flatten(String prefix, JsonNode node, Map<String, String> rows) {
     for (Map.Entry<String, JsonNode> field : node.properties()) {
       JsonNode value = field.getValue();
-      rows.put(before + field.getKey(), value.isValueNode() ? value.asText() : value.toString());
+      rows.put(prefix + field.getKey(), value.isValueNode() ? value.asText() : value.toString());
     }
   }
 

@@ -16,31 +16,34 @@ import minos.text.UrlPath;
 
 /** Serves files, lists folders, and packs folders as zip files. */
 final class FilesPage {
-  private static final int SHOWN_MAX = 2_000;
+  private static final int LISTED_FILES_MAX = 2_000;
 
   /** Pages written by Minos; other files are sent as plain text. */
   private static final List<String> PAGES = List.of("report.html", "trace.html");
 
-  /** Lets a report run its script, but isolates it from all other pages of the server. */
-  private static final String ALONE =
+  /**
+   * A content security policy that lets a report run its script, but isolates the report from all
+   * other pages of the server.
+   */
+  private static final String REPORT_SECURITY_POLICY =
       "sandbox allow-scripts; default-src 'none'; style-src 'unsafe-inline';"
           + " script-src 'unsafe-inline'; base-uri 'none'; form-action 'none'";
 
   private static final String REPORT = "/report.html";
   private static final String TEXT = "text/plain; charset=utf-8";
-  private static final Map<String, String> TYPES =
+  private static final Map<String, String> CONTENT_TYPES =
       Map.of(".zip", "application/zip", ".gz", "application/gzip", ".png", "image/png");
 
   private FilesPage() {}
 
-  static WebResponse answer(ResultsPathResolver resolver, String encoded) throws IOException {
-    Optional<Path> found = resolver.find(encoded);
-    if (found.isEmpty() && encoded.endsWith(REPORT)) {
+  static WebResponse answer(ResultsPathResolver resolver, String encodedPath) throws IOException {
+    Optional<Path> found = resolver.find(encodedPath);
+    if (found.isEmpty() && encodedPath.endsWith(REPORT)) {
       Optional<Path> run =
-          resolver.findFolder(encoded.substring(0, encoded.length() - REPORT.length()));
+          resolver.findFolder(encodedPath.substring(0, encodedPath.length() - REPORT.length()));
       if (run.isPresent()) {
         return WebResponse.page(
-            page(
+            folderListing(
                 resolver,
                 run.get(),
                 "This run has no report: it was aborted, or it was one of many valid runs, of which"
@@ -51,7 +54,9 @@ final class FilesPage {
       return WebResponse.error(404, "no such file in the results folder");
     }
     Path path = found.get();
-    return Files.isDirectory(path) ? WebResponse.page(page(resolver, path, "")) : file(path);
+    return Files.isDirectory(path)
+        ? WebResponse.page(folderListing(resolver, path, ""))
+        : file(path);
   }
 
   private static WebResponse file(Path file) throws IOException {
@@ -59,26 +64,26 @@ final class FilesPage {
       return WebResponse.error(404, "not a regular file");
     }
     String name = file.getFileName().toString();
-    boolean page = PAGES.contains(name);
+    boolean isPage = PAGES.contains(name);
     int dot = name.lastIndexOf('.');
-    String type = TYPES.getOrDefault(dot < 0 ? "" : name.substring(dot), TEXT);
+    String type = CONTENT_TYPES.getOrDefault(dot < 0 ? "" : name.substring(dot), TEXT);
     return new WebResponse(
         200,
-        page ? "text/html; charset=utf-8" : type,
-        page ? ALONE : "sandbox; default-src 'none'",
+        isPage ? "text/html; charset=utf-8" : type,
+        isPage ? REPORT_SECURITY_POLICY : "sandbox; default-src 'none'",
         type.equals(TEXT) ? "" : name,
         Files.size(file),
         out -> Files.copy(file, out));
   }
 
   /** Packs all files of a folder and its subfolders, without symbolic links. */
-  static WebResponse zip(ResultsPathResolver resolver, String encoded) throws IOException {
-    Optional<Path> folder = resolver.findFolder(encoded);
+  static WebResponse zip(ResultsPathResolver resolver, String encodedPath) throws IOException {
+    Optional<Path> folder = resolver.findFolder(encodedPath);
     if (folder.isEmpty() || folder.get().equals(resolver.results().toRealPath())) {
       return WebResponse.error(404, "no such folder in the results folder");
     }
     Path root = folder.get();
-    String name = resolver.address(root).replaceAll("[^A-Za-z0-9._-]", "-") + ".zip";
+    String name = resolver.urlPath(root).replaceAll("[^A-Za-z0-9._-]", "-") + ".zip";
     return new WebResponse(
         200, "application/zip", "sandbox; default-src 'none'", name, -1, out -> pack(root, out));
   }
@@ -98,9 +103,9 @@ final class FilesPage {
     }
   }
 
-  private static String page(ResultsPathResolver resolver, Path folder, String note)
+  private static String folderListing(ResultsPathResolver resolver, Path folder, String note)
       throws IOException {
-    String address = resolver.address(folder);
+    String address = resolver.urlPath(folder);
     MarkupWriter markup =
         PageLayout.begin(address.isEmpty() ? "Files" : folder.getFileName().toString());
     markup.open("p", "class", "note");
@@ -114,11 +119,11 @@ final class FilesPage {
           files
               .filter(file -> !file.getFileName().toString().startsWith("."))
               .sorted()
-              .limit(SHOWN_MAX)
+              .limit(LISTED_FILES_MAX)
               .toList()) {
         String name = file.getFileName() + (Files.isDirectory(file) ? "/" : "");
-        String below = address.isEmpty() ? "" : address + "/";
-        markup.open("li").leaf("a", name, "href", "/files/" + below + UrlPath.encode(name));
+        String pathPrefix = address.isEmpty() ? "" : address + "/";
+        markup.open("li").leaf("a", name, "href", "/files/" + pathPrefix + UrlPath.encode(name));
         markup.close();
       }
     }

@@ -39,7 +39,7 @@ final class PageLayout {
   }
 
   /** Writes a search form, which keeps the sort order. */
-  static void search(MarkupWriter markup, String action, QueryString query) {
+  static void writeSearchForm(MarkupWriter markup, String action, QueryString query) {
     markup.open("form", "class", "find", "action", action, "method", "get", "role", "search");
     markup.empty(
         "input",
@@ -48,21 +48,21 @@ final class PageLayout {
         "name",
         "q",
         "value",
-        query.text("q"),
+        query.string("q"),
         "aria-label",
         "runs to show",
         "placeholder",
         "verdict=invalid workload=register since=2026-11-20, or any word");
-    markup.empty("input", "type", "hidden", "name", "sort", "value", query.text("sort"));
+    markup.empty("input", "type", "hidden", "name", "sort", "value", query.string("sort"));
     markup.leaf("button", "search", "type", "submit").close();
   }
 
   /**
-   * The address of a run's report.
+   * The URL path of a run's report.
    *
-   * @param run its folder, relative to the results
+   * @param run the run's folder, relative to the results folder
    */
-  static String reportOf(String run) {
+  static String reportUrl(String run) {
     return "/files/" + UrlPath.encode(run) + "/report.html";
   }
 }

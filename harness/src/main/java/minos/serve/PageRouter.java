@@ -13,38 +13,42 @@ import minos.results.runs.RunSummary;
 final class PageRouter {
   private static final String FILES = "/files/";
   private static final String ZIP = "/zip/";
-  private static final long FRESH_NANOS = 1_000_000_000;
+  private static final long CACHE_TTL_NANOS = 1_000_000_000;
 
   private final RunIndex index;
   private final ResultsPathResolver resolver;
   private final Path results;
-  private final LongSupplier nanos;
+  private final LongSupplier nanoClock;
   private List<RunSummary> runs = List.of();
   private long readAt;
-  private boolean read;
+  private boolean hasCachedRuns;
 
   /**
-   * @param nanos a monotonic clock
+   * Creates a router for a results folder.
+   *
+   * @param nanoClock a monotonic clock
    */
-  PageRouter(Path results, LongSupplier nanos) {
+  PageRouter(Path results, LongSupplier nanoClock) {
     this.results = results;
-    this.nanos = nanos;
+    this.nanoClock = nanoClock;
     this.index = new RunIndex(results);
     this.resolver = new ResultsPathResolver(results);
   }
 
   /**
-   * @param path of the URL, percent-encoded
+   * Returns the response to a request.
+   *
+   * @param path the percent-encoded path of the URL
    */
   WebResponse answer(String path, QueryString query) {
     try {
       return switch (path) {
-        case "/" -> WebResponse.page(RunsPage.of(fitting(query), query));
+        case "/" -> WebResponse.page(RunsPage.of(matchingRuns(query), query));
         case "/compare" -> ComparePage.of(resolver, query);
-        case "/trends" -> WebResponse.page(TrendsPage.of(fitting(query), query));
+        case "/trends" -> WebResponse.page(TrendsPage.of(matchingRuns(query), query));
         case "/suites" -> WebResponse.page(SuitesPage.of(SuiteResults.of(results), query));
         case "/robots.txt" -> WebResponse.error(200, "User-agent: *\nDisallow: /");
-        default -> ofFiles(path);
+        default -> serveFiles(path);
       };
     } catch (IllegalArgumentException e) {
       return WebResponse.error(400, String.valueOf(e.getMessage()));
@@ -55,19 +59,19 @@ final class PageRouter {
 
   /** Reads the folder once a second at most. */
   synchronized List<RunSummary> runs() throws FileAccessException {
-    if (!read || nanos.getAsLong() - readAt >= FRESH_NANOS) {
+    if (!hasCachedRuns || nanoClock.getAsLong() - readAt >= CACHE_TTL_NANOS) {
       runs = index.runs();
-      readAt = nanos.getAsLong();
-      read = true;
+      readAt = nanoClock.getAsLong();
+      hasCachedRuns = true;
     }
     return runs;
   }
 
-  private List<RunSummary> fitting(QueryString query) throws FileAccessException {
-    return RunQuery.parse(query.text("q"), query.text("sort")).of(runs());
+  private List<RunSummary> matchingRuns(QueryString query) throws FileAccessException {
+    return RunQuery.parse(query.string("q"), query.string("sort")).select(runs());
   }
 
-  private WebResponse ofFiles(String path) throws IOException {
+  private WebResponse serveFiles(String path) throws IOException {
     if (path.startsWith(FILES)) {
       return FilesPage.answer(resolver, path.substring(FILES.length()));
     }

@@ -9,7 +9,9 @@ import org.jspecify.annotations.Nullable;
 /** The query string of a URL. */
 record QueryString(Map<String, String> values) {
   /**
-   * @param raw percent-encoded, or null; values that cannot be decoded are ignored
+   * Parses a query string, ignoring values that cannot be decoded.
+   *
+   * @param raw the percent-encoded query, or null
    */
   static QueryString of(@Nullable String raw) {
     Map<String, String> values = new LinkedHashMap<>();
@@ -23,16 +25,16 @@ record QueryString(Map<String, String> values) {
     return new QueryString(values);
   }
 
-  String text(String name) {
+  String string(String name) {
     return values.getOrDefault(name, "");
   }
 
   /** A value as a non-negative number; 0 if it is missing or invalid. */
   int number(String name) {
-    return text(name).matches("\\d{1,6}") ? Integer.parseInt(text(name)) : 0;
+    return string(name).matches("\\d{1,6}") ? Integer.parseInt(string(name)) : 0;
   }
 
-  /** A copy with one value replaced. */
+  /** Formats this query string with one value replaced. */
   String with(String name, String value) {
     Map<String, String> changed = new LinkedHashMap<>(values);
     changed.put(name, value);

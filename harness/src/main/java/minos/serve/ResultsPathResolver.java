@@ -15,7 +15,9 @@ record ResultsPathResolver(Path results) {
   private static final int LENGTH_MAX = 2_000;
 
   /**
-   * @param encoded percent-encoded, without a leading slash
+   * Resolves the path of a file or folder.
+   *
+   * @param encoded the percent-encoded path, without a leading slash
    * @return the real path; empty if there is no such file or it may not be shown
    */
   Optional<Path> find(String encoded) {
@@ -24,16 +26,16 @@ record ResultsPathResolver(Path results) {
     }
     try {
       Path root = results.toRealPath();
-      Path found = root;
+      Path resolved = root;
       // Each name is decoded once; it must not be hidden, be "..", or hold a separator.
       for (String part : encoded.split("/", -1)) {
         Optional<String> name = UrlPath.decode(part);
-        if (name.isEmpty() || name.get().startsWith(".") || !isPlain(name.get())) {
+        if (name.isEmpty() || name.get().startsWith(".") || !isSafeName(name.get())) {
           return Optional.empty();
         }
-        found = found.resolve(name.get());
+        resolved = resolved.resolve(name.get());
       }
-      Path real = found.toRealPath();
+      Path real = resolved.toRealPath();
       return real.startsWith(root) ? Optional.of(real) : Optional.empty();
     } catch (IOException | InvalidPathException e) {
       return Optional.empty();
@@ -46,11 +48,11 @@ record ResultsPathResolver(Path results) {
   }
 
   /** The path as part of a URL. */
-  String address(Path real) throws IOException {
+  String urlPath(Path real) throws IOException {
     return UrlPath.encode(results.toRealPath().relativize(real).toString().replace('\\', '/'));
   }
 
-  private static boolean isPlain(String name) {
+  private static boolean isSafeName(String name) {
     return name.chars().noneMatch(c -> c < ' ' || c == '/' || c == '\\' || c == ':' || c == 0x7f);
   }
 }

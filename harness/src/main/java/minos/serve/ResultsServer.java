@@ -24,11 +24,11 @@ public final class ResultsServer implements AutoCloseable {
 
   private final HttpServer http;
   private final ExecutorService workers = Executors.newVirtualThreadPerTaskExecutor();
-  private final PageRouter site;
+  private final PageRouter router;
 
   private ResultsServer(HttpServer http, Path results) {
     this.http = http;
-    this.site = new PageRouter(results, new RealTime()::nanos);
+    this.router = new PageRouter(results, new RealTime()::nanos);
   }
 
   /**
@@ -66,7 +66,7 @@ public final class ResultsServer implements AutoCloseable {
   /** Reads all runs in advance, so that the first page loads fast. */
   private void warmUp() {
     try {
-      site.runs();
+      router.runs();
     } catch (FileAccessException e) {
       LOG.warn("{}", e.getMessage());
     }
@@ -87,11 +87,11 @@ public final class ResultsServer implements AutoCloseable {
     if (!METHODS.contains(exchange.getRequestMethod())) {
       return WebResponse.error(405, "this server is read-only: use GET or HEAD");
     }
-    if (!isForUs(exchange)) {
+    if (!hasAllowedHost(exchange)) {
       return WebResponse.error(
           403, "unknown host name: open this server as localhost or by its address");
     }
-    return site.answer(
+    return router.answer(
         exchange.getRequestURI().getRawPath(),
         QueryString.of(exchange.getRequestURI().getRawQuery()));
   }
@@ -100,7 +100,7 @@ public final class ResultsServer implements AutoCloseable {
    * Whether the {@code Host} header of the request names this server. On a loopback address only
    * loopback names are accepted, which prevents DNS rebinding.
    */
-  private boolean isForUs(HttpExchange exchange) {
+  private boolean hasAllowedHost(HttpExchange exchange) {
     String host = exchange.getRequestHeaders().getFirst("Host");
     if (host == null || !http.getAddress().getAddress().isLoopbackAddress()) {
       return host != null;
@@ -110,13 +110,15 @@ public final class ResultsServer implements AutoCloseable {
 
   private static void send(HttpExchange exchange, WebResponse answer) throws IOException {
     Headers headers = exchange.getResponseHeaders();
-    headers.set("Content-Type", answer.type());
-    headers.set("Content-Security-Policy", answer.policy());
+    headers.set("Content-Type", answer.contentType());
+    headers.set("Content-Security-Policy", answer.securityPolicy());
     headers.set("X-Content-Type-Options", "nosniff");
     headers.set("Referrer-Policy", "no-referrer");
     headers.set("Cache-Control", "no-store");
-    if (!answer.name().isEmpty()) {
-      headers.set("Content-Disposition", "attachment; filename=\"" + plain(answer.name()) + "\"");
+    if (!answer.downloadName().isEmpty()) {
+      headers.set(
+          "Content-Disposition",
+          "attachment; filename=\"" + safeFileName(answer.downloadName()) + "\"");
     }
     boolean head = exchange.getRequestMethod().equals("HEAD");
     long length = head || answer.length() == 0 ? -1 : Math.max(0, answer.length());
@@ -128,7 +130,7 @@ public final class ResultsServer implements AutoCloseable {
     }
   }
 
-  private static String plain(String name) {
+  private static String safeFileName(String name) {
     return name.replaceAll("[^A-Za-z0-9._-]", "-");
   }
 }

@@ -45,13 +45,14 @@ record SuiteResults(Map<String, List<SuiteRun>> bySuite) {
   /**
    * The result of one group of cases in one run of a suite.
    *
-   * @param status of the worst case
-   * @param reason for that status
-   * @param folder of that case's last run, relative to the results; empty if there is none
-   * @param ran number of cases that ran
-   * @param cases number of cases
+   * @param status the status of the worst case
+   * @param reason the reason for that status
+   * @param folder the folder of the worst case's last run, relative to the results folder; empty if
+   *     there is none
+   * @param casesRun the number of cases that ran
+   * @param cases the total number of cases
    */
-  record GroupResult(CaseStatus status, String reason, String folder, int ran, int cases) {
+  record GroupResult(CaseStatus status, String reason, String folder, int casesRun, int cases) {
     private static final List<CaseStatus> WORST_FIRST =
         List.of(
             CaseStatus.VIOLATION,
@@ -68,15 +69,15 @@ record SuiteResults(Map<String, List<SuiteRun>> bySuite) {
           report.attempts().stream()
               .flatMap(attempt -> attempt.folder().stream())
               .reduce("", (earlier, later) -> later);
-      int ran = report.status() == CaseStatus.NOT_RUN ? 0 : 1;
-      return new GroupResult(report.status(), report.reason(), folder, ran, 1);
+      int casesRun = report.status() == CaseStatus.NOT_RUN ? 0 : 1;
+      return new GroupResult(report.status(), report.reason(), folder, casesRun, 1);
     }
 
-    private GroupResult and(GroupResult other) {
+    private GroupResult merge(GroupResult other) {
       boolean isWorse = WORST_FIRST.indexOf(status) <= WORST_FIRST.indexOf(other.status);
       GroupResult worse = isWorse ? this : other;
       return new GroupResult(
-          worse.status, worse.reason, worse.folder, ran + other.ran, cases + other.cases);
+          worse.status, worse.reason, worse.folder, casesRun + other.casesRun, cases + other.cases);
     }
   }
 
@@ -98,11 +99,13 @@ record SuiteResults(Map<String, List<SuiteRun>> bySuite) {
     return new SuiteResults(suites);
   }
 
-  /** Reads a run; one that cannot be read has no groups, and the reason in place of its verdict. */
+  /**
+   * Parses a suite run. An unreadable run has no groups, and the reason in place of its verdict.
+   */
   private static SuiteRun read(Path folder, String text) {
     String started = RunSummary.startOf(folder.getFileName().toString());
     try {
-      return run(SuiteJson.read(StoredJsonFormat.SUITE.file(), text));
+      return toSuiteRun(SuiteJson.read(StoredJsonFormat.SUITE.file(), text));
     } catch (UnreadableJsonException e) {
       String reason = e.isVersionUnknown() ? "written by a newer version of Minos" : "damaged";
       return new SuiteRun(started, reason, Map.of(), List.of());
@@ -111,20 +114,24 @@ record SuiteResults(Map<String, List<SuiteRun>> bySuite) {
     }
   }
 
-  private static SuiteRun run(SuiteReport report) {
+  private static SuiteRun toSuiteRun(SuiteReport report) {
     Map<String, GroupResult> groups = new LinkedHashMap<>();
     report
         .cases()
-        .forEach(
-            each -> groups.merge(group(each.testCase()), GroupResult.of(each), GroupResult::and));
+        .forEach(each ->
+            groups.merge(groupTitle(each.testCase()), GroupResult.of(each), GroupResult::merge));
     String verdict = report.complete() ? report.verdict().label() : "";
-    return new SuiteRun(report.started().toString(), verdict, groups, report.tracked().findings());
+    return new SuiteRun(
+        report.started().toString(), verdict, groups, report.findingSummary().findings());
   }
 
   /** The title of a group: {@code raft-kv register kill,pause x5 in sim 30s}. */
-  private static String group(SuiteCase one) {
+  private static String groupTitle(SuiteCase suiteCase) {
     return "%s %s %s"
-        .formatted(one.option(SuiteCase.SYSTEM), one.option(SuiteCase.WORKLOAD), one.group())
+        .formatted(
+            suiteCase.option(SuiteCase.SYSTEM),
+            suiteCase.option(SuiteCase.WORKLOAD),
+            suiteCase.group())
         .strip();
   }
 }

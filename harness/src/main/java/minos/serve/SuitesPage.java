@@ -17,25 +17,25 @@ import org.jspecify.annotations.Nullable;
 
 /** Shows each suite as tables: a row per finding or group of cases, a column per night. */
 final class SuitesPage {
-  private static final int MINUTES = 16;
+  private static final int TIMESTAMP_CHARS = 16;
 
   private SuitesPage() {}
 
   static String of(SuiteResults results, QueryString query) {
     MarkupWriter markup = PageLayout.begin("Suites");
-    String wanted = query.text("q");
+    String nameFilter = query.string("q");
     results
         .bySuite()
-        .forEach((suite, each) -> {
-          if (suite.contains(wanted)) {
+        .forEach((suite, suiteRuns) -> {
+          if (suite.contains(nameFilter)) {
             markup.leaf("h2", suite);
-            each.stream()
+            suiteRuns.stream()
                 .filter(run -> !run.verdict().isEmpty())
                 .findFirst()
                 .map(SuiteResults.SuiteRun::findings)
                 .filter(all -> !all.isEmpty())
                 .ifPresent(all -> findings(markup, all));
-            grid(markup, each);
+            grid(markup, suiteRuns);
           }
         });
     if (results.bySuite().isEmpty()) {
@@ -44,7 +44,7 @@ final class SuitesPage {
     }
     String legend =
         Stream.of(CaseStatus.values())
-            .map(status -> sign(status) + " " + status.label().replace('-', ' '))
+            .map(status -> symbol(status) + " " + status.label().replace('-', ' '))
             .collect(Collectors.joining(", "));
     markup.leaf(
         "p",
@@ -56,7 +56,10 @@ final class SuitesPage {
     return PageLayout.end(markup);
   }
 
-  /** Their nights come from the folder of findings, so they include those of other machines. */
+  /**
+   * Writes the table of findings. The nights come from the findings folder, so they include nights
+   * that ran on other machines.
+   */
   private static void findings(MarkupWriter markup, List<TrackedFinding> findings) {
     List<Night> nights =
         findings.stream()
@@ -69,18 +72,18 @@ final class SuitesPage {
     markup.open("tr").leaf("th", "finding");
     nights.forEach(night -> markup.leaf("th", night.date(), "title", night.commit().orElse("")));
     markup.close();
-    for (TrackedFinding each : findings) {
+    for (TrackedFinding finding : findings) {
       markup
           .open("tr")
           .open("td")
-          .leaf("b", each.status().label())
-          .text(" " + each.fingerprint() + " " + each.example().inWords());
-      markup.empty("br").text(new FindingText(each).commits()).close();
+          .leaf("b", finding.status().label())
+          .text(" " + finding.fingerprint() + " " + finding.example().inWords());
+      markup.empty("br").text(new FindingText(finding).commitRange()).close();
       for (Night night : nights) {
         markup.open("td");
-        each.history().nights().stream()
-            .filter(it -> it.night().equals(night) && it.all().runs() > 0)
-            .map(FindingHistory.Entry::all)
+        finding.history().nights().stream()
+            .filter(it -> it.night().equals(night) && it.totalRate().runs() > 0)
+            .map(FindingHistory.Entry::totalRate)
             .forEach(rate ->
                 markup.leaf(
                     "span",
@@ -102,7 +105,7 @@ final class SuitesPage {
     markup.leaf("th", "group");
     for (SuiteResults.SuiteRun run : runs) {
       String started = run.started().replace('T', ' ');
-      markup.open("th").text(started.substring(0, Math.min(MINUTES, started.length())));
+      markup.open("th").text(started.substring(0, Math.min(TIMESTAMP_CHARS, started.length())));
       String verdict = run.verdict().isEmpty() ? "unfinished" : run.verdict();
       markup.empty("br").leaf("span", verdict, "class", "v " + verdict);
       markup.close();
@@ -121,27 +124,37 @@ final class SuitesPage {
   private static void cell(MarkupWriter markup, SuiteResults.@Nullable GroupResult cell) {
     markup.open("td");
     if (cell != null) {
-      boolean partly = cell.ran() > 0 && cell.ran() < cell.cases();
-      String part = partly ? " %,d of %,d".formatted(cell.ran(), cell.cases()) : "";
-      String sign = sign(cell.status()) + part;
-      String words =
+      boolean ranPartly = cell.casesRun() > 0 && cell.casesRun() < cell.cases();
+      String countSuffix = ranPartly ? " %,d of %,d".formatted(cell.casesRun(), cell.cases()) : "";
+      String symbol = symbol(cell.status()) + countSuffix;
+      String tooltip =
           cell.status().label()
-              + part
-              + (cell.ran() <= 1 ? "" : " (the worst of " + cell.ran() + ")")
+              + countSuffix
+              + (cell.casesRun() <= 1 ? "" : " (the worst of " + cell.casesRun() + ")")
               + (cell.reason().isEmpty() ? "" : ": " + cell.reason());
-      String look = "s " + cell.status().label();
+      String cssClass = "s " + cell.status().label();
       if (cell.folder().isEmpty()) {
-        markup.leaf("span", sign, "class", look, "title", words, "aria-label", words);
+        markup.leaf("span", symbol, "class", cssClass, "title", tooltip, "aria-label", tooltip);
       } else {
-        String run = PageLayout.reportOf(cell.folder());
-        markup.leaf("a", sign, "class", look, "title", words, "aria-label", words, "href", run);
+        String reportUrl = PageLayout.reportUrl(cell.folder());
+        markup.leaf(
+            "a",
+            symbol,
+            "class",
+            cssClass,
+            "title",
+            tooltip,
+            "aria-label",
+            tooltip,
+            "href",
+            reportUrl);
       }
     }
     markup.close();
   }
 
   /** A symbol for each status, so that the grid does not depend on colour. */
-  private static String sign(CaseStatus status) {
+  private static String symbol(CaseStatus status) {
     return switch (status) {
       case PASSED -> "✓";
       case VIOLATION -> "✗";

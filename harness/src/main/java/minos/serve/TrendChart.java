@@ -9,21 +9,23 @@ import minos.results.runs.RunSummary;
 /**
  * Draws one measured value, such as the latency, over a series of runs.
  *
- * @param runs number of runs, including those without a value
- * @param full the value at the top of the chart, or 0 for the largest one
+ * @param runs the number of runs, including those without a value
+ * @param axisMax the value at the top of the chart, or 0 to use the largest measured value
  */
-record TrendChart(List<Point> points, int runs, double full, Function<Double, String> words) {
+record TrendChart(
+    List<Point> points, int runs, double axisMax, Function<Double, String> formatter) {
   private static final double LEFT = 64;
   private static final double RIGHT = 380;
   private static final double TOP = 8;
   private static final double BOTTOM = 88;
 
   /** The measured value of one run. */
-  record Point(int number, double value, RunSummary run) {}
+  record Point(int runIndex, double value, RunSummary run) {}
 
   void draw(MarkupWriter markup) {
-    double most = full > 0 ? full : points.stream().mapToDouble(Point::value).max().orElse(1);
-    double top = most > 0 ? most : 1;
+    double maxValue =
+        axisMax > 0 ? axisMax : points.stream().mapToDouble(Point::value).max().orElse(1);
+    double top = maxValue > 0 ? maxValue : 1;
     markup.open("svg", "viewBox", "0 0 390 96", "role", "img", "aria-label", "one mark per run");
     markup.open("g", "class", "axis");
     for (double share : new double[] {0, 1}) {
@@ -31,7 +33,7 @@ record TrendChart(List<Point> points, int runs, double full, Function<Double, St
       markup.empty("line", "x1", LEFT, "x2", RIGHT, "y1", y, "y2", y);
       markup.leaf(
           "text",
-          share == 0 ? "0" : words.apply(share * top),
+          share == 0 ? "0" : formatter.apply(share * top),
           "x",
           LEFT - 6,
           "y",
@@ -47,13 +49,13 @@ record TrendChart(List<Point> points, int runs, double full, Function<Double, St
               Locale.ROOT, "%s%.1f %.1f", line.isEmpty() ? "M" : "L", x(point), y(point, top)));
     }
     markup.empty("path", "class", "line", "d", line);
-    points.forEach(point -> mark(markup, point, top));
+    points.forEach(point -> drawPoint(markup, point, top));
     markup.close();
   }
 
-  private void mark(MarkupWriter markup, Point point, double top) {
+  private void drawPoint(MarkupWriter markup, Point point, double top) {
     RunSummary run = point.run();
-    markup.open("a", "href", PageLayout.reportOf(run.path()));
+    markup.open("a", "href", PageLayout.reportUrl(run.path()));
     markup.open(
         "circle",
         "class",
@@ -69,14 +71,14 @@ record TrendChart(List<Point> points, int runs, double full, Function<Double, St
         "%s, %s, seed %s, %s"
             .formatted(
                 run.outcome().verdict(),
-                words.apply(point.value()),
+                formatter.apply(point.value()),
                 run.tested().seed(),
                 run.started()));
     markup.close().close();
   }
 
   private double x(Point point) {
-    return LEFT + (RIGHT - LEFT) * (point.number() + 0.5) / Math.max(1, runs);
+    return LEFT + (RIGHT - LEFT) * (point.runIndex() + 0.5) / Math.max(1, runs);
   }
 
   private static double y(Point point, double top) {

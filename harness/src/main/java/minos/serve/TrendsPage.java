@@ -21,44 +21,47 @@ final class TrendsPage {
   /**
    * A measure to draw.
    *
-   * @param full the value at the top of the chart, or 0 for the largest one
+   * @param axisMax the value at the top of the chart, or 0 to use the largest measured value
    */
   private record Measure(
       String name,
-      double full,
+      double axisMax,
       Function<RunSummary, @Nullable Number> value,
-      Function<Double, String> words) {}
+      Function<Double, String> formatter) {}
 
   private static final List<Measure> MEASURES =
       List.of(
-          new Measure("availability", 1, run -> run.figures().availability(), RunTable::share),
-          nanos("longest recovery", run -> run.figures().recoveryNanos()),
-          nanos("p99 latency of successful operations", run -> run.figures().p99Nanos()),
-          nanos("time until the contradiction", run -> run.figures().seenNanos()));
+          new Measure(
+              "availability", 1, run -> run.figures().availability(), RunTable::formatShare),
+          durationMeasure("longest recovery", run -> run.figures().recoveryNanos()),
+          durationMeasure("p99 latency of successful operations", run -> run.figures().p99Nanos()),
+          durationMeasure("time until the contradiction", run -> run.figures().seenNanos()));
 
   private TrendsPage() {}
 
   /**
-   * @param runs the newest first
+   * Renders the page.
+   *
+   * @param runs sorted with the newest first
    */
   static String of(List<RunSummary> runs, QueryString query) {
     MarkupWriter markup = PageLayout.begin("Trends");
-    PageLayout.search(markup, "/trends", query);
+    PageLayout.writeSearchForm(markup, "/trends", query);
     Map<String, List<RunSummary>> tests = new TreeMap<>();
     for (RunSummary run : runs) {
       String flaws = run.tested().flaws().isEmpty() ? "" : " · flaw " + run.tested().flaws();
-      List<RunSummary> ofTest =
+      List<RunSummary> testRuns =
           tests.computeIfAbsent(
               run.tested().name() + " · " + run.tested().world() + flaws,
               none -> new ArrayList<>());
-      if (ofTest.size() < RUNS_MAX) {
-        ofTest.add(run);
+      if (testRuns.size() < RUNS_MAX) {
+        testRuns.add(run);
       }
     }
-    tests.values().removeIf(TrendsPage::isSilent);
+    tests.values().removeIf(TrendsPage::hasNoMeasurements);
     tests.entrySet().stream()
         .limit(TESTS_MAX)
-        .forEach(test -> test(markup, test.getKey(), test.getValue().reversed()));
+        .forEach(test -> drawCharts(markup, test.getKey(), test.getValue().reversed()));
     String more =
         tests.size() <= TESTS_MAX
             ? ""
@@ -76,12 +79,12 @@ final class TrendsPage {
   }
 
   /** Whether none of the runs has a value to draw. */
-  private static boolean isSilent(List<RunSummary> runs) {
+  private static boolean hasNoMeasurements(List<RunSummary> runs) {
     return runs.stream()
         .allMatch(run -> MEASURES.stream().allMatch(measure -> measure.value().apply(run) == null));
   }
 
-  private static void test(MarkupWriter markup, String name, List<RunSummary> runs) {
+  private static void drawCharts(MarkupWriter markup, String name, List<RunSummary> runs) {
     markup.leaf("h2", name).open("div", "class", "trend");
     for (Measure measure : MEASURES) {
       List<TrendChart.Point> points = new ArrayList<>();
@@ -93,14 +96,15 @@ final class TrendsPage {
       }
       if (!points.isEmpty()) {
         markup.open("div").leaf("h3", measure.name());
-        new TrendChart(points, runs.size(), measure.full(), measure.words()).draw(markup);
+        new TrendChart(points, runs.size(), measure.axisMax(), measure.formatter()).draw(markup);
         markup.close();
       }
     }
     markup.close();
   }
 
-  private static Measure nanos(String name, Function<RunSummary, @Nullable Number> value) {
-    return new Measure(name, 0, value, nanos -> RunTable.nanos(nanos.longValue()));
+  private static Measure durationMeasure(
+      String name, Function<RunSummary, @Nullable Number> value) {
+    return new Measure(name, 0, value, nanos -> RunTable.formatNanos(nanos.longValue()));
   }
 }

@@ -7,16 +7,22 @@ import java.nio.charset.StandardCharsets;
 /**
  * An HTTP response.
  *
- * @param type content type
- * @param policy the content security policy
- * @param name file name of a download, or "" to show the content
+ * @param contentType content type
+ * @param securityPolicy the content security policy
+ * @param downloadName file name of a download, or "" to show the content
  * @param length in bytes; -1 if unknown
  */
-record WebResponse(int status, String type, String policy, String name, long length, Body body) {
+record WebResponse(
+    int status,
+    String contentType,
+    String securityPolicy,
+    String downloadName,
+    long length,
+    Body body) {
   private static final String HTML = "text/html; charset=utf-8";
 
   /** Pages of the server load nothing and run no script. */
-  private static final String NOTHING =
+  private static final String STRICT_SECURITY_POLICY =
       "default-src 'none'; style-src 'unsafe-inline'; form-action 'self'; base-uri 'none';"
           + " frame-ancestors 'none'";
 
@@ -26,16 +32,18 @@ record WebResponse(int status, String type, String policy, String name, long len
   }
 
   static WebResponse page(String html) {
-    return bytes(200, HTML, NOTHING, html);
+    return bytes(200, HTML, STRICT_SECURITY_POLICY, html);
   }
 
   /** Creates an error response with a message of one line. */
   static WebResponse error(int status, String line) {
-    return bytes(status, "text/plain; charset=utf-8", NOTHING, line + "\n");
+    return bytes(status, "text/plain; charset=utf-8", STRICT_SECURITY_POLICY, line + "\n");
   }
 
-  private static WebResponse bytes(int status, String type, String policy, String text) {
+  private static WebResponse bytes(
+      int status, String contentType, String securityPolicy, String text) {
     byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
-    return new WebResponse(status, type, policy, "", bytes.length, out -> out.write(bytes));
+    return new WebResponse(
+        status, contentType, securityPolicy, "", bytes.length, out -> out.write(bytes));
   }
 }

@@ -11,18 +11,19 @@ import java.util.Set;
  * Creates a case for each combination of option values; leaves out the excluded combinations, and
  * adds the included ones.
  *
- * @param options values by option, the seeds among them
- * @param excludes values by option; a combination that matches all of them is left out
- * @param includes values by option; all of their combinations are added
- * @param where file and line
+ * @param options the values of each option, including the seeds
+ * @param excludes each entry gives values by option; a combination that matches all options of an
+ *     entry is left out
+ * @param includes each entry gives values by option; all their combinations are added
+ * @param location the file and line that define the matrix
  */
 public record CaseMatrix(
     Map<String, List<String>> options,
     List<Map<String, List<String>>> excludes,
     List<Map<String, List<String>>> includes,
-    SuiteCase.Expectation expects,
+    SuiteCase.Expectation expectation,
     boolean ifAvailable,
-    String where) {
+    String location) {
   /**
    * Seeds reserved per night, so that nights never overlap; a power of ten, so that a seed shows
    * its night.
@@ -39,22 +40,23 @@ public record CaseMatrix(
   }
 
   /**
-   * A copy with the seeds that are reserved for one night of a nightly suite. One with a planted
-   * flaw keeps its seeds, since not every seed shows the flaw.
+   * A copy with the seeds that are reserved for one night of a nightly suite. A matrix with a
+   * planted flaw keeps its seeds, since not every seed reveals the flaw.
    */
   CaseMatrix forNight(long night) {
-    return expects == SuiteCase.Expectation.INVALID
+    return expectation == SuiteCase.Expectation.INVALID
         ? this
         : new CaseMatrix(
-            shifted(options, night),
-            excludes.stream().map(exclude -> shifted(exclude, night)).toList(),
-            includes.stream().map(include -> shifted(include, night)).toList(),
-            expects,
+            withShiftedSeeds(options, night),
+            excludes.stream().map(exclude -> withShiftedSeeds(exclude, night)).toList(),
+            includes.stream().map(include -> withShiftedSeeds(include, night)).toList(),
+            expectation,
             ifAvailable,
-            where);
+            location);
   }
 
-  private static Map<String, List<String>> shifted(Map<String, List<String>> options, long night) {
+  private static Map<String, List<String>> withShiftedSeeds(
+      Map<String, List<String>> options, long night) {
     Map<String, List<String>> shifted = new LinkedHashMap<>(options);
     shifted.computeIfPresent(
         SuiteCase.SEED,

@@ -12,68 +12,78 @@ import minos.quarantine.Quarantine;
  * The result of a case.
  *
  * @param reason a sentence without its full stop; empty if the first attempt passed
- * @param attempts in order; the last one counts, and there is none after a violation
+ * @param attempts the runs of the case, in order; the last attempt counts, and no attempt follows a
+ *     violation
  */
 public record CaseReport(
     SuiteCase testCase, CaseStatus status, String reason, List<CaseRunResult> attempts) {
 
   /** The report of a case that did not run. */
-  public static CaseReport notRun(SuiteCase one, String why) {
-    return new CaseReport(one, CaseStatus.NOT_RUN, why, List.of());
+  public static CaseReport notRun(SuiteCase testCase, String why) {
+    return new CaseReport(testCase, CaseStatus.NOT_RUN, why, List.of());
   }
 
   /** The report of a case whose world is not available. */
-  public static CaseReport unavailable(SuiteCase one, String why) {
-    return new CaseReport(one, CaseStatus.UNAVAILABLE, why, List.of());
+  public static CaseReport unavailable(SuiteCase testCase, String why) {
+    return new CaseReport(testCase, CaseStatus.UNAVAILABLE, why, List.of());
   }
 
   /**
+   * Creates the report of a case from its attempts.
+   *
    * @param attempts at least one
-   * @param quarantine of the suite; expired entries have no effect
+   * @param quarantine the suite's quarantine entries; expired entries have no effect
    */
   public static CaseReport of(
-      SuiteCase one, List<CaseRunResult> attempts, List<Quarantine> quarantine, LocalDate today) {
+      SuiteCase testCase,
+      List<CaseRunResult> attempts,
+      List<Quarantine> quarantine,
+      LocalDate today) {
     CaseRunResult last = attempts.getLast();
-    if (one.ifAvailable() && last.ending() == CaseRunResult.Ending.FAULT_UNAVAILABLE) {
-      return unavailable(one, last.reason());
+    if (testCase.ifAvailable() && last.ending() == CaseRunResult.Ending.FAULT_UNAVAILABLE) {
+      return unavailable(testCase, last.reason());
     }
-    if (one.replay().isPresent() && last.finding().isEmpty()) {
-      return replayWithoutFinding(one, attempts);
+    if (testCase.replay().isPresent() && last.finding().isEmpty()) {
+      return replayWithoutFinding(testCase, attempts);
     }
-    CaseStatus standing = status(one, last);
-    CaseReport report = new CaseReport(one, standing, reason(one, standing, attempts), attempts);
-    return quarantineOf(one, quarantine, today).map(report::excusedBy).orElse(report);
+    CaseStatus caseStatus = status(testCase, last);
+    CaseReport report =
+        new CaseReport(testCase, caseStatus, reason(testCase, caseStatus, attempts), attempts);
+    return quarantineOf(testCase, quarantine, today).map(report::quarantinedBy).orElse(report);
   }
 
-  /** The entry that covers any failure of a case. */
+  /**
+   * Returns the unexpired quarantine entry that matches the name of a case, and so covers all its
+   * failures.
+   */
   public static Optional<Quarantine> quarantineOf(
-      SuiteCase one, List<Quarantine> quarantine, LocalDate today) {
+      SuiteCase testCase, List<Quarantine> quarantine, LocalDate today) {
     return quarantine.stream()
-        .filter(
-            entry -> entry.cases().filter(one::matchesName).isPresent() && !entry.isExpired(today))
+        .filter(entry ->
+            entry.cases().filter(testCase::matchesName).isPresent() && !entry.isExpired(today))
         .findFirst();
   }
 
   /** A replay that proves nothing leaves its finding open, but does not fail the suite. */
-  private static CaseReport replayWithoutFinding(SuiteCase one, List<CaseRunResult> attempts) {
-    return missed(attempts) > 0
+  private static CaseReport replayWithoutFinding(SuiteCase testCase, List<CaseRunResult> attempts) {
+    return countMisses(attempts) > 0
         ? new CaseReport(
-            one,
+            testCase,
             CaseStatus.PASSED,
-            "%d of %d runs were valid".formatted(missed(attempts), attempts.size()),
+            "%d of %d runs were valid".formatted(countMisses(attempts), attempts.size()),
             attempts)
         : new CaseReport(
-            one,
+            testCase,
             CaseStatus.UNAVAILABLE,
-            one.group() + ": " + attempts.getLast().reason(),
+            testCase.group() + ": " + attempts.getLast().reason(),
             attempts);
   }
 
   /** A copy that does not fail the suite. */
-  public CaseReport excusedBy(Quarantine entry) {
-    return status.isBad()
+  public CaseReport quarantinedBy(Quarantine entry) {
+    return status.failsSuite()
         ? new CaseReport(
-            testCase, CaseStatus.QUARANTINED, entry.sentence() + "; result: " + reason, attempts)
+            testCase, CaseStatus.QUARANTINED, entry.description() + "; result: " + reason, attempts)
         : this;
   }
 
@@ -85,76 +95,83 @@ public record CaseReport(
     return new CaseReport(testCase, status, reason, List.copyOf(all));
   }
 
-  public Optional<CaseRunResult> last() {
+  public Optional<CaseRunResult> lastAttempt() {
     return attempts.isEmpty() ? Optional.empty() : Optional.of(attempts.getLast());
   }
 
   /** The folder of the last attempt, relative to the results. */
   public Optional<String> folder() {
-    return last().flatMap(CaseRunResult::folder);
+    return lastAttempt().flatMap(CaseRunResult::folder);
   }
 
   /** What the last attempt found. */
   public Optional<CaseRunResult.Finding> finding() {
-    return last().flatMap(CaseRunResult::finding);
+    return lastAttempt().flatMap(CaseRunResult::finding);
   }
 
   /** The command that repeats the last attempt. */
   public String command() {
-    return last().flatMap(CaseRunResult::command).orElseGet(testCase::command);
+    return lastAttempt().flatMap(CaseRunResult::command).orElseGet(testCase::command);
   }
 
   /** All reasons for the result, the most important first. */
-  public List<String> why() {
+  public List<String> allReasons() {
     return Stream.concat(
             Stream.of(reason).filter(text -> !text.isEmpty()),
-            last().stream().flatMap(attempt -> attempt.why().stream()))
+            lastAttempt().stream().flatMap(attempt -> attempt.reasons().stream()))
         .distinct()
         .toList();
   }
 
-  private static CaseStatus status(SuiteCase one, CaseRunResult last) {
-    boolean flawed = one.expects() == SuiteCase.Expectation.INVALID;
+  private static CaseStatus status(SuiteCase testCase, CaseRunResult last) {
+    boolean expectsViolation = testCase.expectation() == SuiteCase.Expectation.INVALID;
     return switch (last.ending()) {
-      case VALID -> flawed ? CaseStatus.MISSED : CaseStatus.PASSED;
-      case INVALID -> flawed && isExpected(one, last) ? CaseStatus.PASSED : CaseStatus.VIOLATION;
+      case VALID -> expectsViolation ? CaseStatus.MISSED : CaseStatus.PASSED;
+      case INVALID ->
+          expectsViolation && isExpected(testCase, last) ? CaseStatus.PASSED : CaseStatus.VIOLATION;
       case UNKNOWN -> CaseStatus.UNKNOWN;
       case ERROR, FAULT_UNAVAILABLE -> CaseStatus.ERROR;
     };
   }
 
-  private static boolean isExpected(SuiteCase one, CaseRunResult last) {
-    return !one.expectsKnownBug()
+  private static boolean isExpected(SuiteCase testCase, CaseRunResult last) {
+    return !testCase.expectsKnownBug()
         || last.finding().flatMap(CaseRunResult.Finding::knownBug).isPresent();
   }
 
-  /** How many of the attempts of a case that has a bug did not find it. */
-  public static int missed(List<CaseRunResult> attempts) {
+  /**
+   * Counts the valid attempts. For a case with a bug, these are the attempts that missed the bug.
+   */
+  public static int countMisses(List<CaseRunResult> attempts) {
     return (int) attempts.stream().filter(it -> it.ending() == CaseRunResult.Ending.VALID).count();
   }
 
-  private static String reason(SuiteCase one, CaseStatus standing, List<CaseRunResult> attempts) {
-    String first = attempts.getLast().why().stream().findFirst().orElse("");
-    return switch (standing) {
-      case PASSED -> passed(one, attempts);
+  private static String reason(
+      SuiteCase testCase, CaseStatus caseStatus, List<CaseRunResult> attempts) {
+    String firstReason = attempts.getLast().reasons().stream().findFirst().orElse("");
+    return switch (caseStatus) {
+      case PASSED -> passedReason(testCase, attempts);
       case MISSED ->
           "the %s%s, so the suite may also miss other bugs"
               .formatted(
-                  one.expectsKnownBug()
+                  testCase.expectsKnownBug()
                       ? "known bug was not found"
                       : "planted flaw was not detected",
-                  missed(attempts) == 1 ? "" : " in " + missed(attempts) + " runs");
-      case VIOLATION, UNKNOWN, ERROR, QUARANTINED, UNAVAILABLE, NOT_RUN -> first;
+                  countMisses(attempts) == 1 ? "" : " in " + countMisses(attempts) + " runs");
+      case VIOLATION, UNKNOWN, ERROR, QUARANTINED, UNAVAILABLE, NOT_RUN -> firstReason;
     };
   }
 
-  private static String passed(SuiteCase one, List<CaseRunResult> attempts) {
+  private static String passedReason(SuiteCase testCase, List<CaseRunResult> attempts) {
     if (attempts.size() == 1) {
       return "";
     }
-    int missed = one.expects() == SuiteCase.Expectation.INVALID ? missed(attempts) : 0;
+    int missed =
+        testCase.expectation() == SuiteCase.Expectation.INVALID ? countMisses(attempts) : 0;
     return "passed on attempt "
         + attempts.size()
-        + (missed == 0 ? "" : ", with seed " + one.afterMissed(missed).option(SuiteCase.SEED));
+        + (missed == 0
+            ? ""
+            : ", with seed " + testCase.forNextAttempt(missed).option(SuiteCase.SEED));
   }
 }

@@ -14,18 +14,18 @@ import minos.untested.NotTested;
 /**
  * The result of one run of a case.
  *
- * @param why reasons as sentences, the most important first; for a valid run only whether its
- *     planted flaw was reached
+ * @param reasons the reasons as sentences, the most important first; for a valid run they only say
+ *     whether its planted flaw was reached
  * @param command the command that repeats the run, if recorded
- * @param folder the run's folder, relative to the results, if it has one
- * @param finding the violation, if the run is invalid; or how the store failed without one
+ * @param folder the run's folder, if any, relative to the results folder
+ * @param finding the violation if the run is invalid, or else any other failure of the store
  * @param secondOpinion how the verdict of another checker compares: {@code agrees}, {@code differs}
  *     or {@code undecided}; empty if only Minos checked
- * @param notTested what the run has left out, the most important first
+ * @param notTested what the run did not test, the most important first
  */
 public record CaseRunResult(
     Ending ending,
-    List<String> why,
+    List<String> reasons,
     Optional<String> command,
     Optional<String> folder,
     Optional<Finding> finding,
@@ -37,10 +37,10 @@ public record CaseRunResult(
   /**
    * When a run ended, and how long it took.
    *
-   * @param wall real time of the run, including the check
-   * @param check real time of the check
+   * @param wallTime real time of the run, including the check
+   * @param checkTime real time of the check
    */
-  public record Times(Instant ended, Duration wall, Duration check) {}
+  public record Times(Instant ended, Duration wallTime, Duration checkTime) {}
 
   /** The possible endings of a run. */
   public enum Ending {
@@ -49,10 +49,13 @@ public record CaseRunResult(
     UNKNOWN,
     /** No verdict: no Docker engine, out of memory, or a bug in Minos. */
     ERROR,
-    /** No verdict: the running servers cannot have a fault, as when their clocks cannot change. */
+    /**
+     * No verdict: a fault cannot be injected into the running servers, for example because their
+     * clocks cannot be changed.
+     */
     FAULT_UNAVAILABLE;
 
-    /** As in reports, which have one word for all errors. */
+    /** The name in reports, which call all errors {@code error}. */
     public String label() {
       return isError() ? "error" : name().toLowerCase(Locale.ROOT);
     }
@@ -66,10 +69,12 @@ public record CaseRunResult(
    * A violation, and the data that identify it in later suites.
    *
    * @param anomaly the kind of violation: {@code stale read}
-   * @param circumstances its fault and the role of its node, in words; empty if unknown
-   * @param fingerprint of its {@link TrackedFinding}; in a single run, of its symptom
-   * @param firstSeen start of the first earlier suite that found it; empty if none did
-   * @param knownBug the known bug of the store that it is, in words; empty if it is not known
+   * @param circumstances describes the fault and the role of the node; empty if unknown
+   * @param fingerprint the fingerprint of the {@link TrackedFinding}, or of the symptom in a single
+   *     run
+   * @param firstSeen when the first earlier suite that found the violation started; empty if none
+   *     found it
+   * @param knownBug describes the matching known bug of the store; empty if none matches
    * @param occurrences one for each symptom of the run; none in reports before version 0.5.0
    */
   public record Finding(
@@ -98,7 +103,7 @@ public record CaseRunResult(
       return new Finding(anomaly, circumstances, fingerprint, firstSeen, knownBug, all);
     }
 
-    /** Such as {@code lost write after kill, at the leader}. */
+    /** Describes the finding: {@code lost write after kill, at the leader}. */
     public String inWords() {
       return (anomaly + " " + circumstances).strip();
     }
@@ -132,20 +137,21 @@ public record CaseRunResult(
   /**
    * The numbers of faults that hit a node, that were proven to take effect, and that were healed.
    *
-   * @param begun faults that hit a node
+   * @param injected faults that hit a node
    * @param proven those proven to have taken effect
    * @param healed those proven to be healed
    */
-  public record Faults(long begun, long proven, long healed) {
+  public record Faults(long injected, long proven, long healed) {
     public static final Faults NONE = new Faults(0, 0, 0);
 
     public Faults plus(Faults more) {
-      return new Faults(begun + more.begun, proven + more.proven, healed + more.healed);
+      return new Faults(injected + more.injected, proven + more.proven, healed + more.healed);
     }
   }
 
   /** Creates the result of an attempt without a verdict. */
-  public static CaseRunResult failed(Ending ending, Instant ended, String why, Duration wall) {
+  public static CaseRunResult withoutVerdict(
+      Ending ending, Instant ended, String why, Duration wallTime) {
     return new CaseRunResult(
         ending,
         List.of(why),
@@ -153,27 +159,43 @@ public record CaseRunResult(
         Optional.empty(),
         Optional.empty(),
         Optional.empty(),
-        new Times(ended, wall, Duration.ZERO),
+        new Times(ended, wallTime, Duration.ZERO),
         Figures.NONE,
         List.of());
   }
 
   /** The most important reason for the verdict. */
   public String reason() {
-    return why.stream().findFirst().orElse(ending == Ending.VALID ? "no violation found" : "");
+    return reasons.stream().findFirst().orElse(ending == Ending.VALID ? "no violation found" : "");
   }
 
   public List<Occurrence> occurrences() {
     return finding.map(Finding::occurrences).orElse(List.of());
   }
 
-  public CaseRunResult with(Finding found) {
+  public CaseRunResult with(Finding newFinding) {
     return new CaseRunResult(
-        ending, why, command, folder, Optional.of(found), secondOpinion, times, figures, notTested);
+        ending,
+        reasons,
+        command,
+        folder,
+        Optional.of(newFinding),
+        secondOpinion,
+        times,
+        figures,
+        notTested);
   }
 
   public CaseRunResult withCommand(String other) {
     return new CaseRunResult(
-        ending, why, Optional.of(other), folder, finding, secondOpinion, times, figures, notTested);
+        ending,
+        reasons,
+        Optional.of(other),
+        folder,
+        finding,
+        secondOpinion,
+        times,
+        figures,
+        notTested);
   }
 }

@@ -27,17 +27,17 @@ public enum CaseStatus {
   }
 
   /** The name as used after a number of cases: {@code not run}, {@code violations}. */
-  String words(long count) {
+  String labelForCount(long count) {
     boolean isPlural = count != 1 && (this == VIOLATION || this == ERROR);
     return label().replace('-', ' ') + (isPlural ? "s" : "");
   }
 
-  public static CaseStatus labelled(String label) {
+  public static CaseStatus fromLabel(String label) {
     return valueOf(label.toUpperCase(Locale.ROOT).replace('-', '_'));
   }
 
   /** Whether a case with this status makes the suite fail. */
-  boolean isBad() {
+  boolean failsSuite() {
     return switch (this) {
       case VIOLATION, MISSED, UNKNOWN, ERROR -> true;
       case PASSED, QUARANTINED, UNAVAILABLE, NOT_RUN -> false;

@@ -12,42 +12,43 @@ import java.util.regex.Pattern;
  */
 final class CaseTitle {
   /** The default duration, which titles omit. */
-  private static final String USUAL_TIME = "30s";
+  private static final String DEFAULT_TIME = "30s";
 
-  private static final Pattern SEED = Pattern.compile(" ?\\[seed (-?\\d+)]$");
+  private static final Pattern SEED_SUFFIX = Pattern.compile(" ?\\[seed (-?\\d+)]$");
 
   private CaseTitle() {}
 
-  static String of(SuiteCase one) {
-    return one.name().equals(SuitePlan.name(one.options()))
-        ? String.join(", ", words(one.options()))
-        : SEED.matcher(one.name()).replaceFirst(", seed $1");
+  static String of(SuiteCase testCase) {
+    return testCase.name().equals(SuitePlan.name(testCase.options()))
+        ? String.join(", ", titleParts(testCase.options()))
+        : SEED_SUFFIX.matcher(testCase.name()).replaceFirst(", seed $1");
   }
 
-  private static List<String> words(Map<String, String> options) {
-    List<String> words = new ArrayList<>();
-    words.add(options.getOrDefault(SuiteCase.WORKLOAD, ""));
+  private static List<String> titleParts(Map<String, String> options) {
+    List<String> titleParts = new ArrayList<>();
+    titleParts.add(options.getOrDefault(SuiteCase.WORKLOAD, ""));
     String faults = options.getOrDefault("faults", "");
     if (!faults.isEmpty()) {
-      words.add(faults.equals("none") ? "no faults" : faults.replace(",", " + "));
+      titleParts.add(faults.equals("none") ? "no faults" : faults.replace(",", " + "));
     }
     String nodes = options.getOrDefault("nodes", "");
-    words.add(nodes.equals("1") ? "1 node" : nodes + " nodes");
-    if (!options.getOrDefault(SuiteCase.TIME, "").equals(USUAL_TIME)) {
-      words.add(options.get(SuiteCase.TIME));
+    titleParts.add(nodes.equals("1") ? "1 node" : nodes + " nodes");
+    if (!options.getOrDefault(SuiteCase.TIME, "").equals(DEFAULT_TIME)) {
+      titleParts.add(options.get(SuiteCase.TIME));
     }
     String world = options.getOrDefault(SuiteCase.WORLD, "");
     if (world.equals("docker")) {
-      words.add("in containers");
+      titleParts.add("in containers");
     } else if (world.equals("process") && !options.containsKey(SuiteCase.PROGRAM)) {
-      words.add("as processes");
+      titleParts.add("as processes");
     }
     options.forEach((option, value) -> {
-      if (!SuitePlan.NAMED_OTHERWISE.contains(option) && !option.equals(SuiteCase.PROGRAM)) {
-        words.add(option.replace('-', ' ').toLowerCase(Locale.ROOT) + " " + value);
+      if (!SuitePlan.SPECIALLY_WORDED_OPTIONS.contains(option)
+          && !option.equals(SuiteCase.PROGRAM)) {
+        titleParts.add(option.replace('-', ' ').toLowerCase(Locale.ROOT) + " " + value);
       }
     });
-    words.add("seed " + options.get(SuiteCase.SEED));
-    return words;
+    titleParts.add("seed " + options.get(SuiteCase.SEED));
+    return titleParts;
   }
 }

@@ -8,12 +8,12 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
- * Failed cases with the same finding, which reports show as one.
+ * Failed cases with the same finding, which reports show as one entry.
  *
- * @param others later cases with the fingerprint of the first
+ * @param others later cases with the same fingerprint as the first case
  */
 public record FailureGroup(CaseReport first, List<CaseReport> others) {
-  private static final int NAMED_MAX = 5;
+  private static final int LISTED_CASES_MAX = 5;
 
   /** Groups cases, in the order of the first case of each group. */
   public static List<FailureGroup> of(List<CaseReport> failures) {
@@ -31,9 +31,9 @@ public record FailureGroup(CaseReport first, List<CaseReport> others) {
 
   /** Names the other cases; empty if there are none. */
   public Optional<String> othersInWords() {
-    String some =
+    String titles =
         others.stream()
-            .limit(NAMED_MAX)
+            .limit(LISTED_CASES_MAX)
             .map(each -> each.testCase().title())
             .collect(Collectors.joining("; "));
     return others.isEmpty()
@@ -43,7 +43,7 @@ public record FailureGroup(CaseReport first, List<CaseReport> others) {
                 .formatted(
                     others.size(),
                     others.size() == 1 ? "case" : "cases",
-                    some,
-                    others.size() > NAMED_MAX ? "; ..." : ""));
+                    titles,
+                    others.size() > LISTED_CASES_MAX ? "; ..." : ""));
   }
 }

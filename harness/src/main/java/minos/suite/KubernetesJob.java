@@ -9,16 +9,21 @@ import java.util.stream.Stream;
 /**
  * A Kubernetes Indexed Job that runs a suite: each pod runs one shard, and its exit code decides
  * whether Kubernetes retries it. See <a
- * href="https://kubernetes.io/docs/concepts/workloads/controllers/job/">its documentation</a>.
+ * href="https://kubernetes.io/docs/concepts/workloads/controllers/job/">the Kubernetes
+ * documentation</a>.
  *
- * @param suite its name
+ * @param suite the name of the suite
  * @param pods the number of pods and shards
- * @param words the command of each pod, without {@code --results}
- * @param answers final exit codes; after any other one a pod is retried
- * @param engines how many cases need a Docker engine
+ * @param podCommand the command of each pod, without {@code --results}
+ * @param finalExitCodes the exit codes that are final; a pod with any other exit code is retried
+ * @param casesNeedingDocker how many cases need a Docker engine
  */
 public record KubernetesJob(
-    String suite, int pods, List<String> words, List<Integer> answers, long engines) {
+    String suite,
+    int pods,
+    List<String> podCommand,
+    List<Integer> finalExitCodes,
+    long casesNeedingDocker) {
   private static final int NAME_MAX = 50;
 
   /** The manifest for {@code kubectl apply}. */
@@ -64,14 +69,14 @@ public record KubernetesJob(
             - name: results
               persistentVolumeClaim: { claimName: minos-results }
     """
-        .formatted(suite, pods, engineNote(), name(), answers, command());
+        .formatted(suite, pods, engineNote(), name(), finalExitCodes, command());
   }
 
   private String engineNote() {
-    return engines == 0
+    return casesNeedingDocker == 0
         ? ""
         : "# %,d cases need a Docker engine, which a pod does not have: add one and set DOCKER_HOST, or use --in kubernetes\n"
-            .formatted(engines);
+            .formatted(casesNeedingDocker);
   }
 
   private String name() {
@@ -81,8 +86,9 @@ public record KubernetesJob(
 
   /** Escapes dollar signs, since Kubernetes replaces $(...) by variables. */
   private String command() {
-    Stream<String> given = words.stream().map(word -> word.replace("$", "$$"));
-    return Stream.concat(given, Stream.of("--results", "/results/shard-$(JOB_COMPLETION_INDEX)"))
+    Stream<String> escapedArguments = podCommand.stream().map(word -> word.replace("$", "$$"));
+    return Stream.concat(
+            escapedArguments, Stream.of("--results", "/results/shard-$(JOB_COMPLETION_INDEX)"))
         .map(word -> new TextNode(word).toString())
         .collect(Collectors.joining(", "));
   }

@@ -27,7 +27,7 @@ public record LongerRuns(RequiredCases required, DurationForecast forecast) {
     boolean mayChange =
         required.share() < 1
             && !one.isSimulated()
-            && one.expects() == SuiteCase.Expectation.VALID
+            && one.expectation() == SuiteCase.Expectation.VALID
             && one.replay().isEmpty()
             && one.option("fault-schedule").equals("dense");
     return mayChange && overhead.compareTo(SLOW_OVERHEAD) >= 0
@@ -40,7 +40,7 @@ public record LongerRuns(RequiredCases required, DurationForecast forecast) {
   }
 
   public boolean canReplace(SuiteCase one, SuiteCase other) {
-    return other.expects() == one.expects()
+    return other.expectation() == one.expectation()
         && withoutSeed(other).equals(withoutSeed(one))
         && !required.matches(other);
   }

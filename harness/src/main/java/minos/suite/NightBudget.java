@@ -4,49 +4,60 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * Divides the time of a suite: at most a third for replays, at most half for shrinking, and what
- * these do not need for the cases.
+ * Divides the time of a suite: at most a third for replays, at most half for shrinking, and the
+ * rest for the cases.
  *
- * @param whole empty for no limit
+ * @param total the total budget; empty for no limit
  */
-public record NightBudget(Optional<Duration> whole) {
+public record NightBudget(Optional<Duration> total) {
   private static final Duration SHRINK_MIN = Duration.ofMinutes(2);
   private static final Duration SHRINK_MAX = Duration.ofMinutes(10);
 
   /** In less time, a shrink would only start clusters and cut them off. */
-  private static final Duration USEFUL_MIN = Duration.ofSeconds(10);
+  private static final Duration USEFUL_SHRINK_MIN = Duration.ofSeconds(10);
 
   /**
-   * @param end when the run would end
+   * Whether there is time for another replay.
+   *
+   * @param end when the replay would end, measured from the start of the suite
    */
   public boolean allowsReplay(Duration elapsed, Duration end) {
     return allowsCase(end, 0)
-        && whole.map(it -> elapsed.compareTo(it.dividedBy(3)) < 0).orElse(true);
+        && total.map(it -> elapsed.compareTo(it.dividedBy(3)) < 0).orElse(true);
   }
 
   /**
-   * @param toShrink the number of findings that wait for their turn
+   * Whether there is time for another case, after reserving time for shrinking.
+   *
+   * @param pendingShrinks the number of findings that still have to be shrunk
    */
-  public boolean allowsCase(Duration end, int toShrink) {
-    return whole
+  public boolean allowsCase(Duration end, int pendingShrinks) {
+    return total
         .map(it ->
-            end.plus(shorter(it.dividedBy(2), usualShrink().multipliedBy(toShrink))).compareTo(it)
+            end.plus(shorter(it.dividedBy(2), defaultShrinkTime().multipliedBy(pendingShrinks)))
+                    .compareTo(it)
                 <= 0)
         .orElse(true);
   }
 
-  /** The time for the next of some findings; one whole shrink is better than two halves. */
-  public Duration forShrinking(Duration elapsed, int toShrink) {
-    if (whole.isEmpty()) {
-      return usualShrink();
+  /**
+   * Returns the time for shrinking the next pending finding. One complete shrink is better than two
+   * half-finished ones.
+   */
+  public Duration forShrinking(Duration elapsed, int pendingShrinks) {
+    if (total.isEmpty()) {
+      return defaultShrinkTime();
     }
-    Duration left = whole.get().minus(elapsed);
-    Duration share = left.dividedBy(Math.clamp(left.dividedBy(SHRINK_MIN), 1, toShrink));
-    return left.compareTo(USEFUL_MIN) < 0 ? Duration.ZERO : shorter(share, usualShrink());
+    Duration remaining = total.get().minus(elapsed);
+    Duration share =
+        remaining.dividedBy(Math.clamp(remaining.dividedBy(SHRINK_MIN), 1, pendingShrinks));
+    return remaining.compareTo(USEFUL_SHRINK_MIN) < 0
+        ? Duration.ZERO
+        : shorter(share, defaultShrinkTime());
   }
 
-  private Duration usualShrink() {
-    long seconds = whole.orElse(Duration.ZERO).dividedBy(6).toSeconds();
+  private Duration defaultShrinkTime() {
+    long seconds = total.orElse(Duration.ZERO).dividedBy(6).toSeconds();
     return Duration.ofSeconds(Math.clamp(seconds, SHRINK_MIN.toSeconds(), SHRINK_MAX.toSeconds()));
   }
 

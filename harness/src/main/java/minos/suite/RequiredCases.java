@@ -7,55 +7,55 @@ import java.util.stream.Collectors;
 /**
  * The cases that must run; otherwise the verdict on the suite is unknown.
  *
- * @param share of all cases, from 0 to 1
- * @param cases patterns of names, see {@link SuiteCase#matchesName} takes them
+ * @param share the fraction of all cases that must run, from 0 to 1
+ * @param cases name patterns, as for {@link SuiteCase#matchesName}
  */
 public record RequiredCases(double share, List<String> cases) {
   /** The default, which requires all cases. */
   public static final RequiredCases ALL = new RequiredCases(1, List.of());
 
-  private static final int NAMED_MAX = 5;
+  private static final int LISTED_CASES_MAX = 5;
 
   public RequiredCases {
     cases = List.copyOf(cases);
   }
 
   /** Whether a pattern names the case. */
-  public boolean matches(SuiteCase one) {
-    return cases.stream().anyMatch(one::matchesName);
+  public boolean matches(SuiteCase testCase) {
+    return cases.stream().anyMatch(testCase::matchesName);
   }
 
   /**
-   * Describes in sentences which required cases did not run; ignores replays and unavailable ones.
+   * Describes in sentences which required cases did not run; ignores replays and unavailable cases.
    *
-   * @param file of the suite, as it was named
+   * @param file the suite's file, as the user named it
    */
   List<String> shortfall(List<CaseReport> reports, String file) {
-    List<CaseReport> asked =
+    List<CaseReport> runnable =
         reports.stream()
             .filter(each ->
                 each.status() != CaseStatus.UNAVAILABLE && each.testCase().replay().isEmpty())
             .toList();
-    List<SuiteCase> left =
-        asked.stream()
+    List<SuiteCase> notRun =
+        runnable.stream()
             .filter(each -> each.status() == CaseStatus.NOT_RUN)
             .map(CaseReport::testCase)
             .toList();
-    List<SuiteCase> named = left.stream().filter(this::matches).toList();
-    if (!named.isEmpty()) {
+    List<SuiteCase> requiredButNotRun = notRun.stream().filter(this::matches).toList();
+    if (!requiredButNotRun.isEmpty()) {
       return List.of(
           "%d cases that %s names in 'must-run' did not run: %s%s. Raise --budget."
               .formatted(
-                  named.size(),
+                  requiredButNotRun.size(),
                   file,
-                  named.stream()
-                      .limit(NAMED_MAX)
+                  requiredButNotRun.stream()
+                      .limit(LISTED_CASES_MAX)
                       .map(SuiteCase::name)
                       .collect(Collectors.joining(", ")),
-                  named.size() > NAMED_MAX ? ", ..." : ""));
+                  requiredButNotRun.size() > LISTED_CASES_MAX ? ", ..." : ""));
     }
-    int ran = asked.size() - left.size();
-    return asked.isEmpty() || (double) ran / asked.size() >= share
+    int ran = runnable.size() - notRun.size();
+    return runnable.isEmpty() || (double) ran / runnable.size() >= share
         ? List.of()
         : List.of(
             String.format(
@@ -63,7 +63,7 @@ public record RequiredCases(double share, List<String> cases) {
                 "Only %,d of %,d cases ran, but %s must. Raise --budget, or lower 'must-run' in"
                     + " %s.",
                 ran,
-                asked.size(),
+                runnable.size(),
                 share == 1 ? "all" : Math.round(100 * share) + " %",
                 file));
   }

@@ -14,72 +14,86 @@ public final class ShardMerger {
   private ShardMerger() {}
 
   /**
-   * Merges the reports into one with the cases of all shards. A missing or unfinished shard becomes
-   * a finding, since cases that did not run have not passed.
+   * Merges the reports into one with the cases of all shards. A missing or unfinished shard is
+   * reported as a problem, since cases that did not run have not passed.
    *
-   * @param parts in any order, at least one
+   * @param shardReports the reports of the shards, in any order; at least one
    * @throws IllegalArgumentException if they are not shards of the same suite
    */
-  public static SuiteReport merge(List<SuiteReport> parts) {
+  public static SuiteReport merge(List<SuiteReport> shardReports) {
     Map<Integer, SuiteReport> byIndex = new HashMap<>();
-    SuiteReport one = parts.getFirst();
-    int count = shard(one).count();
-    for (SuiteReport part : parts) {
-      if (!part.request().digest().equals(one.request().digest()) || shard(part).count() != count) {
+    SuiteReport firstReport = shardReports.getFirst();
+    int count = shard(firstReport).count();
+    for (SuiteReport shardReport : shardReports) {
+      if (!shardReport.request().digest().equals(firstReport.request().digest())
+          || shard(shardReport).count() != count) {
         throw new IllegalArgumentException(
             "%s and %s are not shards of the same suite; run all shards with the same file and options"
-                .formatted(named(one), named(part)));
+                .formatted(shardName(firstReport), shardName(shardReport)));
       }
-      if (Stream.of(one, part).flatMap(it -> it.tracked().commit().stream()).distinct().count()
+      if (Stream.of(firstReport, shardReport)
+              .flatMap(it -> it.findingSummary().commit().stream())
+              .distinct()
+              .count()
           > 1) {
         throw new IllegalArgumentException(
             "%s and %s have tested different commits; run all shards on the same one"
-                .formatted(named(one), named(part)));
+                .formatted(shardName(firstReport), shardName(shardReport)));
       }
-      if (byIndex.put(shard(part).index(), part) != null) {
-        throw new IllegalArgumentException(named(part) + " is given twice; name each shard once");
+      if (byIndex.put(shard(shardReport).index(), shardReport) != null) {
+        throw new IllegalArgumentException(
+            shardName(shardReport) + " is given twice; name each shard once");
       }
     }
-    List<String> findings = new ArrayList<>();
+    List<String> problems = new ArrayList<>();
     List<CaseReport> cases = new ArrayList<>();
     for (int index = 1; index <= count; index++) {
-      SuiteReport part = byIndex.get(index);
-      if (part == null) {
-        findings.add("Shard " + index + "/" + count + " is missing.");
+      SuiteReport shardReport = byIndex.get(index);
+      if (shardReport == null) {
+        problems.add("Shard " + index + "/" + count + " is missing.");
         continue;
       }
-      if (!part.complete()) {
-        findings.add("Shard " + index + "/" + count + " did not finish.");
+      if (!shardReport.complete()) {
+        problems.add("Shard " + index + "/" + count + " did not finish.");
       }
-      part.findings().stream()
-          .filter(each -> !findings.contains(each) && !part.shortfall().contains(each))
-          .forEach(findings::add);
-      cases.addAll(part.cases());
+      shardReport.problems().stream()
+          .filter(each -> !problems.contains(each) && !shardReport.shortfall().contains(each))
+          .forEach(problems::add);
+      cases.addAll(shardReport.cases());
     }
-    SuiteReport merged = merged(one, parts, findings, cases);
-    findings.addAll(merged.shortfall());
+    SuiteReport merged = merged(firstReport, shardReports, problems, cases);
+    problems.addAll(merged.shortfall());
     return merged;
   }
 
   private static SuiteReport merged(
-      SuiteReport one, List<SuiteReport> parts, List<String> findings, List<CaseReport> cases) {
+      SuiteReport firstReport,
+      List<SuiteReport> shardReports,
+      List<String> problems,
+      List<CaseReport> cases) {
     return new SuiteReport(
-        one.request().withoutShard(),
-        parts.stream().map(SuiteReport::started).min(Comparator.naturalOrder()).orElse(Instant.MIN),
-        parts.stream().map(SuiteReport::wall).max(Comparator.naturalOrder()).orElse(Duration.ZERO),
+        firstReport.request().withoutShard(),
+        shardReports.stream()
+            .map(SuiteReport::started)
+            .min(Comparator.naturalOrder())
+            .orElse(Instant.MIN),
+        shardReports.stream()
+            .map(SuiteReport::wallTime)
+            .max(Comparator.naturalOrder())
+            .orElse(Duration.ZERO),
         true,
-        one.versions(),
-        findings,
+        firstReport.versions(),
+        problems,
         cases,
-        one.tracked());
+        firstReport.findingSummary());
   }
 
-  private static SuiteShard shard(SuiteReport part) {
-    return part.request().shard().orElse(new SuiteShard(1, 1));
+  private static SuiteShard shard(SuiteReport shardReport) {
+    return shardReport.request().shard().orElse(new SuiteShard(1, 1));
   }
 
-  private static String named(SuiteReport part) {
-    return part.request().suite()
-        + part.request().shard().map(shard -> " " + shard.label()).orElse("");
+  private static String shardName(SuiteReport shardReport) {
+    return shardReport.request().suite()
+        + shardReport.request().shard().map(shard -> " " + shard.label()).orElse("");
   }
 }

@@ -7,12 +7,13 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Replaces the store in a suite's file with the one on the command line.
+ * Replaces the store in a suite's file with the store on the command line.
  *
- * @param options of {@code minos run}, by name without dashes; empty to keep those in the file
- * @param worlds that the store runs in, the preferred one first
- * @param nodes the value of {@code --nodes} if the store decides it, as one without peers or with
- *     roles does
+ * @param options the {@code minos run} options, by name without dashes; empty to keep the options
+ *     in the file
+ * @param worlds the worlds that the store runs in, the preferred world first
+ * @param nodes the value of {@code --nodes} if the store fixes it, for example because it has no
+ *     peers or has roles
  */
 public record StoreOverride(
     Map<String, String> options, List<String> worlds, Optional<String> nodes) {
@@ -23,7 +24,8 @@ public record StoreOverride(
   private static final String NODES = "nodes";
 
   /** Options that apply only to the store in the file. */
-  private static final List<String> OF_ANOTHER_STORE = List.of(SuiteCase.PROGRAM, "image", "var");
+  private static final List<String> STORE_SPECIFIC_OPTIONS =
+      List.of(SuiteCase.PROGRAM, "image", "var");
 
   /** Whether this override changes nothing. */
   public boolean isNone() {
@@ -36,36 +38,36 @@ public record StoreOverride(
    *
    * @return empty if the case plants a bug, which only the store in the file has
    */
-  public Optional<SuiteCase> applyTo(SuiteCase one) {
+  public Optional<SuiteCase> applyTo(SuiteCase testCase) {
     if (isNone()) {
-      return Optional.of(one);
+      return Optional.of(testCase);
     }
-    if (!one.option(FLAW).isEmpty()) {
+    if (!testCase.option(FLAW).isEmpty()) {
       return Optional.empty();
     }
-    Map<String, String> chosen = new LinkedHashMap<>(one.options());
+    Map<String, String> newOptions = new LinkedHashMap<>(testCase.options());
     boolean isSameStore =
         Stream.of(SuiteCase.SYSTEM, SuiteCase.PROGRAM)
-            .allMatch(name -> one.option(name).equals(options.getOrDefault(name, "")));
+            .allMatch(name -> testCase.option(name).equals(options.getOrDefault(name, "")));
     if (options.containsKey(SuiteCase.SYSTEM) && !isSameStore) {
-      OF_ANOTHER_STORE.forEach(chosen::remove);
+      STORE_SPECIFIC_OPTIONS.forEach(newOptions::remove);
     }
-    if (!worlds.contains(one.option(SuiteCase.WORLD))) {
-      chosen.put(SuiteCase.WORLD, worlds.getFirst());
+    if (!worlds.contains(testCase.option(SuiteCase.WORLD))) {
+      newOptions.put(SuiteCase.WORLD, worlds.getFirst());
     }
-    nodes.ifPresent(own -> chosen.put(NODES, own));
-    chosen.putAll(options);
-    if (!chosen.getOrDefault(SuiteCase.WORLD, "").equals(SuiteCase.SIMULATED)) {
-      chosen.remove(SuiteCase.SWARM);
+    nodes.ifPresent(fixedNodes -> newOptions.put(NODES, fixedNodes));
+    newOptions.putAll(options);
+    if (!newOptions.getOrDefault(SuiteCase.WORLD, "").equals(SuiteCase.SIMULATED)) {
+      newOptions.remove(SuiteCase.SWARM);
     }
-    boolean isGenerated = one.name().equals(SuitePlan.name(one.options()));
+    boolean hasGeneratedName = testCase.name().equals(SuitePlan.name(testCase.options()));
     return Optional.of(
         new SuiteCase(
-            one.suite(),
-            isGenerated ? SuitePlan.name(chosen) : one.name(),
-            CaseMatrix.seedLast(chosen),
-            one.expects(),
+            testCase.suite(),
+            hasGeneratedName ? SuitePlan.name(newOptions) : testCase.name(),
+            CaseMatrix.seedLast(newOptions),
+            testCase.expectation(),
             true,
-            one.where()));
+            testCase.location()));
   }
 }

@@ -10,12 +10,14 @@ import minos.quarantine.Quarantine;
  *
  * @param scenarios named cases, which run first
  * @param matrices matrices of cases
- * @param budget real time limit in the file, if any
- * @param mustRun the cases that must run whatever the budget is
- * @param retries how often an unknown or failed case is retried; a failure of the store never is
- * @param tolerance how much worse than a baseline figures may be
- * @param seedsFromCommit whether the commit under test chooses the night
- * @param drawsVariables whether cases draw the variables that a description marks with {@code vary}
+ * @param budget the real time limit in the file, if any
+ * @param mustRun the cases that must run regardless of the budget
+ * @param retries how often an unknown or failed case is retried; a failure of the store is never
+ *     retried
+ * @param tolerance how much worse the measured values may be than a baseline
+ * @param seedsFromCommit whether the commit under test determines the night, and so the seeds
+ * @param randomizesVariables whether cases pick random values for the variables that a store
+ *     description marks with {@code vary}
  */
 public record Suite(
     String name,
@@ -27,7 +29,7 @@ public record Suite(
     Tolerance tolerance,
     List<Quarantine> quarantine,
     boolean seedsFromCommit,
-    boolean drawsVariables) {
+    boolean randomizesVariables) {
 
   /**
    * A copy for one night of a nightly suite, whose seeds no other night uses; night 0 keeps the
@@ -37,14 +39,14 @@ public record Suite(
     return new Suite(
         name,
         scenarios,
-        matrices.stream().map(block -> block.forNight(night)).toList(),
+        matrices.stream().map(matrix -> matrix.forNight(night)).toList(),
         budget,
         mustRun,
         retries,
         tolerance,
         quarantine,
         seedsFromCommit,
-        drawsVariables);
+        randomizesVariables);
   }
 
   /**

@@ -17,22 +17,23 @@ import minos.text.MinosCommandName;
  *
  * @param suite the name of the suite
  * @param name unique in the suite
- * @param options of {@code minos run}, by name without dashes; the seed is always among them
- * @param expects the verdict that counts as passed
+ * @param options the {@code minos run} options, by name without dashes; always includes the seed
+ * @param expectation the verdict that counts as passed
  * @param ifAvailable whether to skip the case if its world is not available
- * @param where file and line that asked for it: {@code smoke.yaml:12}
- * @param store the name of the store in reports: that in its file, or else that of the system
- * @param attempts number of runs of which at least one must find an expected violation; more than 1
- *     if a bug shows only in some runs
- * @param replay empty for a case of the suite's file
+ * @param location the file and line that define the case: {@code smoke.yaml:12}
+ * @param store the store's name in reports: the name in its description, or else the name of the
+ *     system
+ * @param attempts how many runs may be used to find an expected violation; more than 1 if a bug
+ *     appears only in some runs
+ * @param replay the earlier finding that this case replays; empty for a case from the suite's file
  */
 public record SuiteCase(
     String suite,
     String name,
     Map<String, String> options,
-    Expectation expects,
+    Expectation expectation,
     boolean ifAvailable,
-    String where,
+    String location,
     String store,
     int attempts,
     Optional<Replay> replay) {
@@ -48,12 +49,12 @@ public record SuiteCase(
   static final String SWARM = "swarm";
   static final String SIMULATED = "sim";
 
-  /** So many that the seed of an attempt is rarely that of another case. */
+  /** Large enough that an attempt rarely gets the seed of another case. */
   private static final long SEEDS_BETWEEN_ATTEMPTS = 1000;
 
   private static final Pattern SEED_IN_NAME = Pattern.compile(" ?\\[seed -?\\d+]$");
 
-  /** Seeds of single parts, as they stand in names and in titles. */
+  /** Matches the option {@code part-seed} as it appears in names and titles. */
   private static final Pattern PART_SEEDS = Pattern.compile(",? part[- ]seed[= ][\\w=,-]*\\w");
 
   /** The verdict that counts as passed. */
@@ -64,9 +65,10 @@ public record SuiteCase(
   }
 
   /**
-   * Marks the scenario of an earlier finding.
+   * Marks a case that replays the scenario of an earlier finding.
    *
-   * @param isWeakened whether it has weaker faults, so that a failure would be another bug
+   * @param isWeakened whether the replay has weaker faults than the scenario, so that a failure
+   *     would be a different bug
    */
   public record Replay(String fingerprint, boolean isWeakened) {}
 
@@ -75,43 +77,47 @@ public record SuiteCase(
       String suite,
       String name,
       Map<String, String> options,
-      Expectation expects,
+      Expectation expectation,
       boolean ifAvailable,
-      String where) {
+      String location) {
     this(
         suite,
         name,
         options,
-        expects,
+        expectation,
         ifAvailable,
-        where,
+        location,
         options.getOrDefault(SYSTEM, ""),
         1,
         Optional.empty());
   }
 
   /** A copy with another name for the store. */
-  public SuiteCase withStoreName(String named) {
+  public SuiteCase withStoreName(String storeName) {
     return new SuiteCase(
-        suite, name, options, expects, ifAvailable, where, named, attempts, replay);
+        suite, name, options, expectation, ifAvailable, location, storeName, attempts, replay);
   }
 
   public SuiteCase withReplay(Optional<Replay> other) {
-    return new SuiteCase(suite, name, options, expects, ifAvailable, where, store, attempts, other);
+    return new SuiteCase(
+        suite, name, options, expectation, ifAvailable, location, store, attempts, other);
   }
 
-  /** A copy with another value of an option; a name that was made of the options follows. */
+  /**
+   * A copy with another value for an option. A name that was generated from the options is
+   * regenerated.
+   */
   public SuiteCase with(String option, String value) {
-    Map<String, String> others = new LinkedHashMap<>(options);
-    others.put(option, value);
-    String renamed = name.equals(SuitePlan.name(options)) ? SuitePlan.name(others) : name;
+    Map<String, String> newOptions = new LinkedHashMap<>(options);
+    newOptions.put(option, value);
+    String renamed = name.equals(SuitePlan.name(options)) ? SuitePlan.name(newOptions) : name;
     return new SuiteCase(
         suite,
         renamed,
-        CaseMatrix.seedLast(others),
-        expects,
+        CaseMatrix.seedLast(newOptions),
+        expectation,
         ifAvailable,
-        where,
+        location,
         store,
         attempts,
         replay);
@@ -121,50 +127,55 @@ public record SuiteCase(
   public Map<String, String> variables() {
     return option(VAR).isEmpty()
         ? Map.of()
-        : RunDescription.EMPTY.withText(RunOptions.VAR, option(VAR)).get(RunOptions.VAR);
+        : RunDescription.EMPTY.withParsed(RunOptions.VAR, option(VAR)).get(RunOptions.VAR);
   }
 
   public SuiteCase withVariables(Map<String, String> values) {
     return values.equals(variables()) ? this : with(VAR, RunOptions.VAR.print(values));
   }
 
-  /** A copy in which its seed has drawn each of some variables, unless it has a value for it. */
-  public SuiteCase drawing(Map<String, List<String>> varied) {
+  /**
+   * A copy that picks a random value, from the case's seed, for each given variable that has no
+   * value yet.
+   */
+  public SuiteCase withRandomVariables(Map<String, List<String>> choicesByVariable) {
     Seed seed = new Seed(Long.parseLong(option(SEED)));
     Map<String, String> values = new TreeMap<>(variables());
-    varied.forEach((variable, all) -> values.putIfAbsent(variable, seed.child(variable).pick(all)));
+    choicesByVariable.forEach(
+        (variable, all) -> values.putIfAbsent(variable, seed.child(variable).pick(all)));
     return withVariables(values);
   }
 
   /** A copy that may run several times until it finds its bug. */
-  public SuiteCase withAttempts(int most) {
-    return new SuiteCase(suite, name, options, expects, ifAvailable, where, store, most, replay);
+  public SuiteCase withAttempts(int maxAttempts) {
+    return new SuiteCase(
+        suite, name, options, expectation, ifAvailable, location, store, maxAttempts, replay);
   }
 
   /**
-   * A copy for the next attempt to find its bug: each has another seed, since the same faults at
-   * the same times may miss it again.
+   * A copy for the next attempt to find the bug. Each attempt has a different seed, since the same
+   * faults at the same times may miss the bug again.
    *
-   * @param missed number of attempts that did not find it
+   * @param missedAttempts the number of attempts that missed the bug
    */
-  public SuiteCase afterMissed(int missed) {
-    if (missed == 0) {
+  public SuiteCase forNextAttempt(int missedAttempts) {
+    if (missedAttempts == 0) {
       return this;
     }
-    Map<String, String> others = new LinkedHashMap<>(options);
-    long seed = Long.parseLong(option(SEED)) + missed * SEEDS_BETWEEN_ATTEMPTS;
-    others.put(SEED, Long.toString(seed));
+    Map<String, String> newOptions = new LinkedHashMap<>(options);
+    long seed = Long.parseLong(option(SEED)) + missedAttempts * SEEDS_BETWEEN_ATTEMPTS;
+    newOptions.put(SEED, Long.toString(seed));
     String renamed = name.replace("[seed " + option(SEED) + "]", "[seed " + seed + "]");
     return new SuiteCase(
-        suite, renamed, others, expects, ifAvailable, where, store, attempts, replay);
+        suite, renamed, newOptions, expectation, ifAvailable, location, store, attempts, replay);
   }
 
   /**
-   * Whether it must find a bug that its store is known for, and no other: its system has a version,
-   * as in {@code nats@2.9.10}.
+   * Whether the case must find a known bug of its store, and no other bug. The system of such a
+   * case has a version, as in {@code nats@2.9.10}.
    */
   boolean expectsKnownBug() {
-    return expects == Expectation.INVALID && option(SYSTEM).contains("@");
+    return expectation == Expectation.INVALID && option(SYSTEM).contains("@");
   }
 
   /** The class name for JUnit reports: {@code <suite>.<system>.<workload>}. */
@@ -226,6 +237,6 @@ public record SuiteCase(
    * instead.
    */
   public String command() {
-    return MinosCommandName.get() + " run " + ShellText.words(arguments());
+    return MinosCommandName.get() + " run " + ShellText.quoteAll(arguments());
   }
 }

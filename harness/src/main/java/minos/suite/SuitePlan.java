@@ -12,15 +12,15 @@ import java.util.StringJoiner;
 import minos.text.Sha256;
 
 /**
- * The cases of a suite in the order in which they run. Matrices advance evenly, so that each gets
- * its share whenever the budget ends, and every combination runs with the first seed before any
- * runs with the second.
+ * The cases of a suite in the order in which they run. Matrices are interleaved, so that each gets
+ * its share no matter when the budget ends, and every combination runs with the first seed before
+ * any runs with the second.
  *
- * @param cases those of a shard, if the suite is sharded
+ * @param cases only the cases of one shard, if the suite is sharded
  */
 public record SuitePlan(String suite, List<SuiteCase> cases) {
   /** The options that have their own wording in names and titles. */
-  static final List<String> NAMED_OTHERWISE =
+  static final List<String> SPECIALLY_WORDED_OPTIONS =
       List.of(
           SuiteCase.SYSTEM,
           SuiteCase.WORKLOAD,
@@ -35,9 +35,9 @@ public record SuitePlan(String suite, List<SuiteCase> cases) {
   /**
    * A case and its position in the order.
    *
-   * @param position from 0 (first) to 1 (last) within its block
+   * @param position from 0 (first) to 1 (last) within its matrix
    */
-  private record Placed(double position, SuiteCase one) {}
+  private record PositionedCase(double position, SuiteCase testCase) {}
 
   /**
    * Creates the plan; the same suite always has the same order.
@@ -45,59 +45,71 @@ public record SuitePlan(String suite, List<SuiteCase> cases) {
    * @throws DuplicateCase if two cases have the same name
    */
   public static SuitePlan of(Suite suite) throws DuplicateCase {
-    List<Placed> placed = new ArrayList<>();
-    suite.scenarios().forEach(scenario -> placed.add(new Placed(0, scenario)));
-    for (CaseMatrix block : suite.matrices()) {
-      List<Map<String, String>> combinations = block.combinations();
+    List<PositionedCase> positionedCases = new ArrayList<>();
+    suite.scenarios().forEach(scenario -> positionedCases.add(new PositionedCase(0, scenario)));
+    for (CaseMatrix matrix : suite.matrices()) {
+      List<Map<String, String>> combinations = matrix.combinations();
       for (int i = 0; i < combinations.size(); i++) {
-        placed.add(
-            new Placed(
-                (i + 0.5) / combinations.size(), asCase(suite.name(), block, combinations.get(i))));
+        positionedCases.add(
+            new PositionedCase(
+                (i + 0.5) / combinations.size(),
+                asCase(suite.name(), matrix, combinations.get(i))));
       }
     }
-    placed.sort(Comparator.comparingDouble(Placed::position));
-    List<SuiteCase> cases = placed.stream().map(Placed::one).toList();
+    positionedCases.sort(Comparator.comparingDouble(PositionedCase::position));
+    List<SuiteCase> cases = positionedCases.stream().map(PositionedCase::testCase).toList();
     rejectDuplicates(cases);
     return new SuitePlan(suite.name(), cases);
   }
 
   /** Selects the cases of one shard: every n-th, so that each shard gets a part of every matrix. */
   public SuitePlan of(SuiteShard shard) {
-    List<SuiteCase> own = new ArrayList<>();
+    List<SuiteCase> shardCases = new ArrayList<>();
     for (int i = shard.index() - 1; i < cases.size(); i += shard.count()) {
-      own.add(cases.get(i));
+      shardCases.add(cases.get(i));
     }
-    return new SuitePlan(suite, List.copyOf(own));
+    return new SuitePlan(suite, List.copyOf(shardCases));
   }
 
   /** A hash of sixteen hex digits, equal for the same cases in the same order. */
   public String digest() {
     MessageDigest digest = Sha256.newDigest();
-    for (SuiteCase one : cases) {
-      String line = one.classname() + " " + one.name() + " " + one.expects() + one.arguments();
+    for (SuiteCase testCase : cases) {
+      String line =
+          testCase.classname()
+              + " "
+              + testCase.name()
+              + " "
+              + testCase.expectation()
+              + testCase.arguments();
       digest.update(line.getBytes(StandardCharsets.UTF_8));
     }
     return HexFormat.of().formatHex(digest.digest(), 0, DIGEST_BYTES);
   }
 
-  private static SuiteCase asCase(String suite, CaseMatrix block, Map<String, String> options) {
+  private static SuiteCase asCase(String suite, CaseMatrix matrix, Map<String, String> options) {
     return new SuiteCase(
-        suite, name(options), options, block.expects(), block.ifAvailable(), block.where());
+        suite,
+        name(options),
+        options,
+        matrix.expectation(),
+        matrix.ifAvailable(),
+        matrix.location());
   }
 
   /**
-   * A copy with the same cases on another store, without duplicates.
-   *
-   * @return without those that plant bugs in the store that the file names
+   * A copy with the same cases on another store. Omits duplicates, and cases that plant bugs in the
+   * original store.
    */
-  public SuitePlan withStore(StoreOverride choice) {
-    Map<String, SuiteCase> moved = new LinkedHashMap<>();
-    for (SuiteCase one : cases) {
-      choice
-          .applyTo(one)
-          .ifPresent(other -> moved.putIfAbsent(other.classname() + " " + other.name(), other));
+  public SuitePlan withStore(StoreOverride override) {
+    Map<String, SuiteCase> casesByName = new LinkedHashMap<>();
+    for (SuiteCase testCase : cases) {
+      override
+          .applyTo(testCase)
+          .ifPresent(
+              other -> casesByName.putIfAbsent(other.classname() + " " + other.name(), other));
     }
-    return new SuitePlan(suite, List.copyOf(moved.values()));
+    return new SuitePlan(suite, List.copyOf(casesByName.values()));
   }
 
   /** The unique name of a case: {@code partition,kill x5 in sim 30s rate=10 [seed 7]}. */
@@ -106,7 +118,7 @@ public record SuitePlan(String suite, List<SuiteCase> cases) {
     name.add(options.getOrDefault("faults", "") + " x" + options.get("nodes"));
     name.add("in " + options.get(SuiteCase.WORLD) + " " + options.get(SuiteCase.TIME));
     options.forEach((option, value) -> {
-      if (!NAMED_OTHERWISE.contains(option)) {
+      if (!SPECIALLY_WORDED_OPTIONS.contains(option)) {
         name.add(option + "=" + value);
       }
     });
@@ -115,13 +127,13 @@ public record SuitePlan(String suite, List<SuiteCase> cases) {
   }
 
   private static void rejectDuplicates(List<SuiteCase> cases) throws DuplicateCase {
-    Map<String, SuiteCase> known = new LinkedHashMap<>();
-    for (SuiteCase one : cases) {
-      SuiteCase duplicate = known.put(one.classname() + " " + one.name(), one);
+    Map<String, SuiteCase> casesByName = new LinkedHashMap<>();
+    for (SuiteCase testCase : cases) {
+      SuiteCase duplicate = casesByName.put(testCase.classname() + " " + testCase.name(), testCase);
       if (duplicate != null) {
         throw new DuplicateCase(
             "%s: the same case is also at %s: %s; remove one of them"
-                .formatted(one.where(), duplicate.where(), one.name()));
+                .formatted(testCase.location(), duplicate.location(), testCase.name()));
       }
     }
   }

@@ -19,27 +19,27 @@ import minos.untested.NotTestedText;
 /**
  * The result of a suite.
  *
- * @param wall real time, including interrupted parts
+ * @param wallTime the real time, including the time before any interruption
  * @param complete whether the suite finished
- * @param versions of Minos, Java and the operating system
- * @param findings problems that belong to no single case, as sentences
+ * @param versions the versions of Minos, Java and the operating system
+ * @param problems problems that belong to no single case, as sentences
  * @param cases in the order of the plan
  */
 public record SuiteReport(
     Request request,
     Instant started,
-    Duration wall,
+    Duration wallTime,
     boolean complete,
     Map<String, String> versions,
-    List<String> findings,
+    List<String> problems,
     List<CaseReport> cases,
-    FindingSummary tracked) {
+    FindingSummary findingSummary) {
   /**
    * What the user asked to run.
    *
-   * @param file as named by the user
-   * @param digest of the plan: the same for the same cases
-   * @param mustRun the cases that must run, if any were asked for
+   * @param file the suite's file, as named by the user
+   * @param digest the hash of the plan, equal for the same cases
+   * @param mustRun the cases that must run, if any are required
    */
   public record Request(
       String suite,
@@ -50,7 +50,7 @@ public record SuiteReport(
       Optional<RequiredCases> mustRun) {
 
     /** A copy with another budget, if one is given. */
-    Request within(Optional<Duration> other) {
+    Request withBudget(Optional<Duration> other) {
       return new Request(suite, file, digest, shard, other.or(() -> budget), mustRun);
     }
 
@@ -96,7 +96,7 @@ public record SuiteReport(
     boolean doubtful =
         !complete
             || count(CaseStatus.UNKNOWN) + count(CaseStatus.MISSED) > 0
-            || !findings.isEmpty()
+            || !problems.isEmpty()
             || cases.stream()
                 .allMatch(
                     each -> each.status().isLeftOut() || each.testCase().replay().isPresent());
@@ -104,21 +104,30 @@ public record SuiteReport(
   }
 
   /**
-   * A copy with the duration, findings and cases of a suite that has finished or was interrupted.
+   * A copy with the duration, problems and cases of a suite that has finished or was interrupted.
    */
   public SuiteReport ended(
-      Duration took, boolean whole, List<String> found, List<CaseReport> reports) {
-    return new SuiteReport(request, started, took, whole, versions, found, reports, tracked);
+      Duration elapsed, boolean isComplete, List<String> newProblems, List<CaseReport> reports) {
+    return new SuiteReport(
+        request, started, elapsed, isComplete, versions, newProblems, reports, findingSummary);
   }
 
-  /** A copy that goes on, with another budget if one is given. */
-  public SuiteReport within(Optional<Duration> other) {
+  /** A copy for resuming the suite, with another budget if one is given. */
+  public SuiteReport withBudget(Optional<Duration> other) {
     return new SuiteReport(
-        request.within(other), started, wall, false, versions, findings, cases, tracked);
+        request.withBudget(other),
+        started,
+        wallTime,
+        false,
+        versions,
+        problems,
+        cases,
+        findingSummary);
   }
 
   public SuiteReport with(List<CaseReport> others, FindingSummary summary) {
-    return new SuiteReport(request, started, wall, complete, versions, findings, others, summary);
+    return new SuiteReport(
+        request, started, wallTime, complete, versions, problems, others, summary);
   }
 
   public List<SuiteCase> replays() {
@@ -129,7 +138,7 @@ public record SuiteReport(
   }
 
   public Night night() {
-    return new Night(started, tracked.commit());
+    return new Night(started, findingSummary.commit());
   }
 
   /** The stores of its cases, sorted. */
@@ -138,24 +147,27 @@ public record SuiteReport(
   }
 
   /**
-   * Describes which required cases did not run, in sentences for the findings. Empty if a case
-   * failed: the suite fails anyway, and the failure may have stopped it.
+   * Describes in sentences which required cases did not run. Empty if a case failed: the suite
+   * fails anyway, and the failure may have stopped it.
    */
   public List<String> shortfall() {
-    return bad().isEmpty()
-        ? request.mustRun().map(asked -> asked.shortfall(cases, request.file())).orElse(List.of())
+    return casesFailingSuite().isEmpty()
+        ? request
+            .mustRun()
+            .map(required -> required.shortfall(cases, request.file()))
+            .orElse(List.of())
         : List.of();
   }
 
   /** The cases that make the suite fail, in the order of the plan. */
-  public List<CaseReport> bad() {
-    return cases.stream().filter(each -> each.status().isBad()).toList();
+  public List<CaseReport> casesFailingSuite() {
+    return cases.stream().filter(each -> each.status().failsSuite()).toList();
   }
 
-  /** The cases that failed, also those in quarantine; violations first. */
+  /** The cases that failed, including quarantined cases; violations first. */
   public List<CaseReport> failures() {
     return cases.stream()
-        .filter(each -> each.status().isBad() || each.status() == CaseStatus.QUARANTINED)
+        .filter(each -> each.status().failsSuite() || each.status() == CaseStatus.QUARANTINED)
         .sorted(Comparator.comparing(CaseReport::status))
         .toList();
   }
@@ -164,7 +176,7 @@ public record SuiteReport(
   public Map<String, List<String>> notTested() {
     Map<String, List<List<NotTested>>> byStore = new TreeMap<>();
     for (CaseReport each : cases) {
-      each.last()
+      each.lastAttempt()
           .filter(last ->
               last.ending() == CaseRunResult.Ending.VALID
                   && each.status() == CaseStatus.PASSED
@@ -180,7 +192,7 @@ public record SuiteReport(
       lines.put(
           store,
           Stream.concat(
-                  tracked.notTested(store).stream(),
+                  findingSummary.notTested(store).stream(),
                   NotTestedText.brief(common, "suite.json").stream())
               .toList());
     }
@@ -189,12 +201,12 @@ public record SuiteReport(
   }
 
   /** The cases that did not run, for whatever reason. */
-  public List<CaseReport> leftOut() {
+  public List<CaseReport> skippedCases() {
     return cases.stream().filter(each -> each.status().isLeftOut()).toList();
   }
 
-  public long count(CaseStatus standing) {
-    return cases.stream().filter(one -> one.status() == standing).count();
+  public long count(CaseStatus status) {
+    return cases.stream().filter(one -> one.status() == status).count();
   }
 
   /** Counts the cases by status: {@code 40 passed, 1 violation, 3 not run}. */
@@ -204,18 +216,21 @@ public record SuiteReport(
   }
 
   /** Counts the given statuses; empty if there are none. */
-  public static String inWords(Stream<CaseStatus> standings) {
+  public static String inWords(Stream<CaseStatus> statuses) {
     Map<CaseStatus, Long> counts =
-        standings.collect(Collectors.groupingBy(each -> each, TreeMap::new, Collectors.counting()));
+        statuses.collect(Collectors.groupingBy(each -> each, TreeMap::new, Collectors.counting()));
     return counts.entrySet().stream()
         .map(entry ->
             String.format(
-                Locale.ROOT, "%,d %s", entry.getValue(), entry.getKey().words(entry.getValue())))
+                Locale.ROOT,
+                "%,d %s",
+                entry.getValue(),
+                entry.getKey().labelForCount(entry.getValue())))
         .collect(Collectors.joining(", "));
   }
 
   /** Formats the duration or the budget of a suite: {@code 19 min 50 s}. */
-  public static String readable(Duration time) {
+  public static String formatDuration(Duration time) {
     return String.format(Locale.ROOT, "%d min %02d s", time.toMinutes(), time.toSecondsPart());
   }
 }

@@ -16,19 +16,19 @@ public record SuiteShard(int index, int count) {
   /** The option value that reads the shard from variables of the CI system. */
   static final String AUTO = "auto";
 
-  private static final Pattern FORM = Pattern.compile("(\\d{1,4})/(\\d{1,4})");
+  private static final Pattern SHARD_PATTERN = Pattern.compile("(\\d{1,4})/(\\d{1,4})");
 
   /** The variables in which a CI system passes index and number of parallel jobs. */
-  private record Source(String index, int from, String count) {}
+  private record CiVariables(String index, int firstIndex, String count) {}
 
-  private static final List<Source> SOURCES =
+  private static final List<CiVariables> CI_VARIABLES =
       List.of(
-          new Source("MINOS_SHARD_INDEX", 1, "MINOS_SHARD_COUNT"),
-          new Source("CI_NODE_INDEX", 1, "CI_NODE_TOTAL"),
-          new Source("BUILDKITE_PARALLEL_JOB", 0, "BUILDKITE_PARALLEL_JOB_COUNT"),
-          new Source("CIRCLE_NODE_INDEX", 0, "CIRCLE_NODE_TOTAL"),
-          new Source("SYSTEM_JOBPOSITIONINPHASE", 1, "SYSTEM_TOTALJOBSINPHASE"),
-          new Source("JOB_COMPLETION_INDEX", 0, "MINOS_SHARD_COUNT"));
+          new CiVariables("MINOS_SHARD_INDEX", 1, "MINOS_SHARD_COUNT"),
+          new CiVariables("CI_NODE_INDEX", 1, "CI_NODE_TOTAL"),
+          new CiVariables("BUILDKITE_PARALLEL_JOB", 0, "BUILDKITE_PARALLEL_JOB_COUNT"),
+          new CiVariables("CIRCLE_NODE_INDEX", 0, "CIRCLE_NODE_TOTAL"),
+          new CiVariables("SYSTEM_JOBPOSITIONINPHASE", 1, "SYSTEM_TOTALJOBSINPHASE"),
+          new CiVariables("JOB_COMPLETION_INDEX", 0, "MINOS_SHARD_COUNT"));
 
   public SuiteShard {
     if (index < 1 || index > count) {
@@ -52,22 +52,23 @@ public record SuiteShard(int index, int count) {
                   "no variable of a CI system names the shard; write it, such as 2/4, or set"
                       + " MINOS_SHARD_INDEX (from 1) and MINOS_SHARD_COUNT"));
     }
-    Matcher form = FORM.matcher(text);
-    if (!form.matches()) {
+    Matcher matcher = SHARD_PATTERN.matcher(text);
+    if (!matcher.matches()) {
       throw new IllegalArgumentException(
           "'" + text + "' is not a shard; write it like 2/4, the second of four, or use auto");
     }
-    return new SuiteShard(Integer.parseInt(form.group(1)), Integer.parseInt(form.group(2)));
+    return new SuiteShard(Integer.parseInt(matcher.group(1)), Integer.parseInt(matcher.group(2)));
   }
 
   private static Optional<SuiteShard> of(Map<String, String> environment) {
-    for (Source source : SOURCES) {
+    for (CiVariables source : CI_VARIABLES) {
       String index = environment.get(source.index());
       String count = environment.get(source.count());
       if (index != null && count != null) {
         try {
           return Optional.of(
-              new SuiteShard(Integer.parseInt(index) - source.from() + 1, Integer.parseInt(count)));
+              new SuiteShard(
+                  Integer.parseInt(index) - source.firstIndex() + 1, Integer.parseInt(count)));
         } catch (NumberFormatException e) {
           throw new IllegalArgumentException(
               "%s=%s and %s=%s are not numbers"

@@ -39,7 +39,7 @@ final class MessageBodyConverter {
   static Object of(@Nullable Object value) {
     return switch (value) {
       case null -> "";
-      case Boolean is -> is;
+      case Boolean flag -> flag;
       case Long number -> number;
       case Integer number -> number.longValue();
       case byte[] bytes -> bytes.length + " bytes";
@@ -49,10 +49,10 @@ final class MessageBodyConverter {
         map.forEach((name, field) -> fields.put(String.valueOf(name), of(field)));
         yield fields;
       }
-      case Iterable<?> many -> {
-        List<Object> all = new ArrayList<>();
-        many.forEach(one -> all.add(of(one)));
-        yield all;
+      case Iterable<?> elements -> {
+        List<Object> converted = new ArrayList<>();
+        elements.forEach(element -> converted.add(of(element)));
+        yield converted;
       }
       case Record record -> fields(record);
       default -> value.toString();

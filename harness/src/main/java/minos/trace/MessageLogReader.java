@@ -38,17 +38,17 @@ public final class MessageLogReader {
 
   private final List<Traced> events = new ArrayList<>();
 
-  /** Events that wait until it is known when the run began, by the log's own clock. */
-  private final List<LongFunction<Traced>> early = new ArrayList<>();
+  /** Events that are buffered until the start of the run is known on the log's clock. */
+  private final List<LongFunction<Traced>> pendingEvents = new ArrayList<>();
 
   private final TraceWindow window;
 
   private final Optional<Op> firstOperation;
 
   /** When the run began, by the clock of the log. */
-  private OptionalLong began = OptionalLong.empty();
+  private OptionalLong runStartNanos = OptionalLong.empty();
 
-  private int firstClient;
+  private int clientNumberOffset;
 
   private MessageLogReader(List<String> nodes, History history, TraceWindow window) {
     this.window = window;
@@ -57,10 +57,10 @@ public final class MessageLogReader {
   }
 
   /**
-   * Reads the trace of a run. Everyone else that the programs send messages to counts as a node,
-   * too; clients are {@code client-0}, {@code client-1} and so on, after their processes.
+   * Reads the trace of a run. Any other recipient of the programs' messages counts as a node, too.
+   * Clients are named after their processes: {@code client-0}, {@code client-1} and so on.
    *
-   * @param start when the run began; if it is unknown, the first message of a client tells
+   * @param start when the run began; if empty, it is derived from the first client message
    * @throws IllegalArgumentException naming the line that is invalid
    */
   public static RunTrace of(
@@ -70,28 +70,28 @@ public final class MessageLogReader {
       Iterator<String> lines,
       TraceWindow window) {
     MessageLogReader log = new MessageLogReader(nodes, history, window);
-    long number = 0;
+    long lineNumber = 0;
     while (lines.hasNext()) {
-      number++;
+      lineNumber++;
       try {
         log.add(JSON.readTree(lines.next()), start);
-        log.keepSinceBegin();
+        log.flushPendingEvents();
       } catch (JsonProcessingException e) {
-        throw new IllegalArgumentException("line %d is not JSON".formatted(number), e);
+        throw new IllegalArgumentException("line %d is not JSON".formatted(lineNumber), e);
       }
     }
     return new RunTrace(List.copyOf(log.members), history, List.of(), log.events);
   }
 
-  private void keepSinceBegin() {
-    if (began.isEmpty()) {
+  private void flushPendingEvents() {
+    if (runStartNanos.isEmpty()) {
       return;
     }
-    early.stream()
-        .map(event -> event.apply(began.getAsLong()))
+    pendingEvents.stream()
+        .map(event -> event.apply(runStartNanos.getAsLong()))
         .filter(event -> event.nanos() >= 0 && window.keeps(event))
         .forEach(events::add);
-    early.clear();
+    pendingEvents.clear();
   }
 
   private void add(JsonNode line, Optional<Instant> start) {
@@ -99,21 +99,21 @@ public final class MessageLogReader {
     if (line.has("wall")) {
       start.ifPresent(time -> {
         Instant wall = Instant.parse(line.path("wall").asText());
-        began = OptionalLong.of(nanos + Duration.between(wall, time).toNanos());
+        runStartNanos = OptionalLong.of(nanos + Duration.between(wall, time).toNanos());
       });
       return;
     }
     String source = line.path("source").asText();
     String target = line.path("target").asText();
     if (!members.contains(source) && !clients.containsKey(source)) {
-      addClient(source, nanos); // Who sends before it receives anything is a client.
+      addClient(source, nanos); // An unknown sender that has not received anything yet is a client.
     }
     if (!clients.containsKey(target)) {
       members.add(target);
     }
     String from = clients.getOrDefault(source, source);
     String to = clients.getOrDefault(target, target);
-    early.add(zero -> event(line, nanos - zero, from, to));
+    pendingEvents.add(startNanos -> event(line, nanos - startNanos, from, to));
   }
 
   /**
@@ -124,12 +124,12 @@ public final class MessageLogReader {
     Matcher digits = NUMBER.matcher(name);
     int number = digits.find() ? Integer.parseInt(digits.group()) : 0;
     if (clients.isEmpty()) {
-      if (began.isEmpty()) {
-        began = OptionalLong.of(nanos - firstOperation.map(Op::time).orElse(0L));
+      if (runStartNanos.isEmpty()) {
+        runStartNanos = OptionalLong.of(nanos - firstOperation.map(Op::time).orElse(0L));
       }
-      firstClient = number - firstOperation.map(Op::process).orElse(0);
+      clientNumberOffset = number - firstOperation.map(Op::process).orElse(0);
     }
-    clients.put(name, "client-" + (number - firstClient));
+    clients.put(name, "client-" + (number - clientNumberOffset));
   }
 
   private static Traced event(JsonNode line, long nanos, String source, String target) {

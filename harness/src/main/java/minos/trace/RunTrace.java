@@ -12,9 +12,9 @@ import minos.history.Op;
  * The trace of a run: client operations, faults, messages and node events. All times are
  * nanoseconds since the run began.
  *
- * @param nodes by name
- * @param fullHistory operations of clients and of the nemesis
- * @param faults with their evidence; empty if unknown
+ * @param nodes the names of the nodes
+ * @param fullHistory the operations of clients and of the nemesis
+ * @param faults the faults with their evidence; empty if unknown
  * @param events messages and node events, ordered by time
  */
 public record RunTrace(
@@ -31,8 +31,8 @@ public record RunTrace(
 
   /** The time of the last operation or event. */
   public long end() {
-    long ops = history().isEmpty() ? 0 : history().getLast().time();
-    return events.isEmpty() ? ops : Math.max(ops, events.getLast().nanos());
+    long lastOpNanos = history().isEmpty() ? 0 : history().getLast().time();
+    return events.isEmpty() ? lastOpNanos : Math.max(lastOpNanos, events.getLast().nanos());
   }
 
   /** The events that nodes reported, ordered by time. */
@@ -40,12 +40,12 @@ public record RunTrace(
     return TracedNodeEvent.in(events);
   }
 
-  /** The type of a message, without its outer layers. */
+  /** The type of a message, ignoring its envelope. */
   public static String type(Object body) {
     return MessageBodyConverter.of(body) instanceof Map<?, ?> map
-        ? map.get("message") instanceof Map<?, ?> letter
-                && letter.containsKey(MessageBodyConverter.TYPE)
-            ? String.valueOf(letter.get(MessageBodyConverter.TYPE))
+        ? map.get("message") instanceof Map<?, ?> innerMessage
+                && innerMessage.containsKey(MessageBodyConverter.TYPE)
+            ? String.valueOf(innerMessage.get(MessageBodyConverter.TYPE))
             : String.valueOf(map.get(MessageBodyConverter.TYPE))
         : body.getClass().getSimpleName();
   }

@@ -14,22 +14,24 @@ import minos.run.Workload;
 import minos.run.loop.RunAbortedException;
 import minos.run.loop.SimulatedRun;
 
-/** Repeats a simulated run to see its messages, as far as a window needs them. */
+/** Repeats a simulated run, up to the end of a time window, to record its messages. */
 public final class SimulationTracer {
-  private static final long PROGRESS_NANOS = 1_000_000_000;
+  private static final long PROGRESS_INTERVAL_NANOS = 1_000_000_000;
 
-  private final List<Op> recorded;
+  private final List<Op> recordedOps;
   private final TraceWindow window;
   private final LongConsumer progress;
-  private int lines;
+  private int comparedOps;
   private long reportedNanos;
-  private boolean differs;
+  private boolean hasDiverged;
 
   /**
-   * @param progress receives the simulated time, once for each second of it
+   * Creates a tracer for a recorded history.
+   *
+   * @param progress receives the simulated time, once per simulated second
    */
-  public SimulationTracer(List<Op> recorded, TraceWindow window, LongConsumer progress) {
-    this.recorded = recorded;
+  public SimulationTracer(List<Op> recordedOps, TraceWindow window, LongConsumer progress) {
+    this.recordedOps = recordedOps;
     this.window = window;
     this.progress = progress;
   }
@@ -47,20 +49,20 @@ public final class SimulationTracer {
               events.add(event);
             }
           });
-      differs = lines != recorded.size();
+      hasDiverged = comparedOps != recordedOps.size();
     } catch (RunAbortedException e) {
-      // The rest of the run is of no use.
+      // The rest of the run is not needed.
     }
-    return differs ? Optional.empty() : Optional.of(events);
+    return hasDiverged ? Optional.empty() : Optional.of(events);
   }
 
   private void compare(Op op) {
-    differs = lines == recorded.size() || !op.equals(recorded.get(lines));
-    lines++;
-    if (differs || op.time() > window.end()) {
+    hasDiverged = comparedOps == recordedOps.size() || !op.equals(recordedOps.get(comparedOps));
+    comparedOps++;
+    if (hasDiverged || op.time() > window.end()) {
       throw new RunAbortedException();
     }
-    if (op.time() - reportedNanos >= PROGRESS_NANOS) {
+    if (op.time() - reportedNanos >= PROGRESS_INTERVAL_NANOS) {
       reportedNanos = op.time();
       progress.accept(op.time());
     }

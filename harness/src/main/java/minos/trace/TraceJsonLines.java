@@ -21,13 +21,13 @@ public final class TraceJsonLines {
 
   private TraceJsonLines() {}
 
-  /** Formats the lines, without line breaks, each when it is needed. */
-  public static Stream<String> of(RunTrace timeline) {
+  /** Formats the lines lazily, without line breaks. */
+  public static Stream<String> of(RunTrace trace) {
     record Line(long nanos, Supplier<ObjectNode> node) {}
     return Stream.concat(
-            timeline.events().stream().map(event -> new Line(event.nanos(), () -> node(event))),
-            timeline.history().stream().map(op -> new Line(op.time(), () -> node(op))))
-        .sorted(Comparator.comparingLong(Line::nanos)) // stable
+            trace.events().stream().map(event -> new Line(event.nanos(), () -> node(event))),
+            trace.history().stream().map(op -> new Line(op.time(), () -> node(op))))
+        .sorted(Comparator.comparingLong(Line::nanos)) // The sort is stable.
         .map(line -> line.node().get().toString());
   }
 
@@ -45,13 +45,13 @@ public final class TraceJsonLines {
       case Traced.Noted noted ->
           line(noted, "event")
               .put("node", noted.node())
-              .set("says", JsonTrees.parseOwn(noted.line()));
+              .set("says", JsonTrees.parseTrusted(noted.line()));
     };
   }
 
   private static ObjectNode node(Op op) {
     ObjectNode node = JSON.createObjectNode().put("time", op.time()).put("what", "op");
-    return node.set("op", JsonTrees.parseOwn(JsonLines.line(op)));
+    return node.set("op", JsonTrees.parseTrusted(JsonLines.line(op)));
   }
 
   private static ObjectNode line(Traced event, String what) {

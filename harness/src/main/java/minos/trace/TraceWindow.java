@@ -15,28 +15,29 @@ import minos.history.Op;
 
 /**
  * The periods of a run whose messages a trace keeps. Each operation causes dozens of events, so
- * those of a long run fit neither in memory nor in the time that somebody waits for a page.
+ * tracing all of a long run would need too much memory and keep the user waiting too long.
  *
- * @param periods end by begin, in nanoseconds since the run began; they do not overlap
+ * @param periods maps the start of each period to its end, in nanoseconds since the run began;
+ *     periods do not overlap
  */
 public record TraceWindow(NavigableMap<Long, Long> periods) {
   public static final TraceWindow WHOLE =
       new TraceWindow(new TreeMap<>(Map.of(0L, Long.MAX_VALUE)));
 
   /** The longest history, in lines, that is traced as a whole. */
-  private static final int WHOLE_MAX = 40_000;
+  private static final int WHOLE_HISTORY_LINES_MAX = 40_000;
 
-  /** The lines of the history on each side of a moment that matters. */
-  private static final int AROUND = 2_000;
+  /** The number of history lines to keep on each side of a moment of interest. */
+  private static final int CONTEXT_LINES = 2_000;
 
   /**
    * Chooses the window for a history.
    *
-   * @param to the end that the user chose; empty for the surroundings of the moments
-   * @param moments that matter, such as those of a contradiction; may be empty
+   * @param to the end that the user chose; if empty, the window surrounds the given moments
+   * @param moments the moments of interest, such as the times of a contradiction; may be empty
    */
   public static TraceWindow of(List<Op> history, long from, OptionalLong to, List<Long> moments) {
-    if (history.size() <= WHOLE_MAX) {
+    if (history.size() <= WHOLE_HISTORY_LINES_MAX) {
       return WHOLE;
     }
     NavigableMap<Long, Long> periods = new TreeMap<>();
@@ -46,11 +47,14 @@ public record TraceWindow(NavigableMap<Long, Long> periods) {
     List<Long> later = moments.stream().filter(moment -> moment >= from).sorted().toList();
     for (long moment : later.isEmpty() ? List.of(from) : later) {
       int line = firstLineAt(history, moment);
-      long begin = Math.max(from, line <= AROUND ? 0 : history.get(line - AROUND).time());
+      long start =
+          Math.max(from, line <= CONTEXT_LINES ? 0 : history.get(line - CONTEXT_LINES).time());
       long end =
-          line + AROUND < history.size() ? history.get(line + AROUND).time() : Long.MAX_VALUE;
-      boolean overlaps = !periods.isEmpty() && periods.lastEntry().getValue() >= begin;
-      periods.put(overlaps ? periods.lastKey() : begin, end);
+          line + CONTEXT_LINES < history.size()
+              ? history.get(line + CONTEXT_LINES).time()
+              : Long.MAX_VALUE;
+      boolean overlaps = !periods.isEmpty() && periods.lastEntry().getValue() >= start;
+      periods.put(overlaps ? periods.lastKey() : start, end);
     }
     return new TraceWindow(periods);
   }
@@ -66,7 +70,7 @@ public record TraceWindow(NavigableMap<Long, Long> periods) {
     return periods.firstKey() == 0 && periods.firstEntry().getValue() == Long.MAX_VALUE;
   }
 
-  /** The last moment that it has. */
+  /** The end of the last period. */
   long end() {
     return periods.lastEntry().getValue();
   }
@@ -77,8 +81,8 @@ public record TraceWindow(NavigableMap<Long, Long> periods) {
   }
 
   /**
-   * Whether the trace keeps an event; changes of the leader decide who leads later, so it keeps
-   * all.
+   * Whether the trace keeps an event. All leadership changes are kept, since they determine who
+   * leads later.
    */
   public boolean keeps(Traced event) {
     return isWhole()
@@ -87,27 +91,28 @@ public record TraceWindow(NavigableMap<Long, Long> periods) {
   }
 
   /**
-   * The faults, and the operations that begin or end in the window, each with both of its lines.
+   * Cuts a history down to its faults and the operations that begin or end in the window, each with
+   * its invocation and completion.
    */
-  public History cut(History whole) {
+  public History cut(History history) {
     if (isWhole()) {
-      return whole;
+      return history;
     }
     List<Op> kept = new ArrayList<>();
-    Map<Integer, Op> open = new HashMap<>();
-    for (Op op : whole.ops()) {
+    Map<Integer, Op> pendingInvocations = new HashMap<>();
+    for (Op op : history.ops()) {
       if (op.isByNemesis()) {
         kept.add(op);
       } else if (op.type() == Op.Type.INVOKE) {
-        open.put(op.process(), op);
+        pendingInvocations.put(op.process(), op);
       } else {
-        Op invocation = open.remove(op.process());
+        Op invocation = pendingInvocations.remove(op.process());
         if (invocation != null && (contains(invocation.time()) || contains(op.time()))) {
           kept.addAll(List.of(invocation, op));
         }
       }
     }
-    open.values().stream().filter(op -> contains(op.time())).forEach(kept::add);
+    pendingInvocations.values().stream().filter(op -> contains(op.time())).forEach(kept::add);
     kept.sort(Comparator.comparingLong(Op::index));
     return new History(kept);
   }

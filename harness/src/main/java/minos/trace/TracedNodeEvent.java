@@ -26,13 +26,13 @@ public record TracedNodeEvent(
   }
 
   private static TracedNodeEvent of(Traced.Noted noted) {
-    JsonNode says = JsonTrees.parseOwn(noted.line());
+    JsonNode json = JsonTrees.parseTrusted(noted.line());
     return new TracedNodeEvent(
         noted.nanos(),
         noted.node(),
-        says.path("event").asText(),
-        says.path("term").asLong(),
-        says.path("index").asLong(),
+        json.path("event").asText(),
+        json.path("term").asLong(),
+        json.path("index").asLong(),
         noted.line());
   }
 

@@ -70,7 +70,7 @@ class ClassPathExtensionsTest {
       return String.valueOf(
           assertThrows(
                   ServiceConfigurationError.class,
-                  () -> ClassPathExtensions.all(Workload.class, loader))
+                  () -> ClassPathExtensions.loadAll(Workload.class, loader))
               .getMessage());
     }
   }

@@ -21,7 +21,7 @@ class InterruptHandlersTest {
   void asks_first_then_ends_and_then_ends_at_once() throws Exception {
     BlockingQueue<String> heard = new LinkedBlockingQueue<>();
     List<Handler> before = List.of(Handler.of("INT"), Handler.of("TERM"), Handler.of("HUP"));
-    StandaloneProcess.declare();
+    StandaloneProcess.markStandalone();
     try {
       InterruptHandlers.handle(
           () -> heard.add("first"), () -> heard.add("second"), () -> heard.add("third"));

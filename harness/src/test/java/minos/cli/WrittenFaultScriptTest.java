@@ -31,7 +31,7 @@ class WrittenFaultScriptTest {
 
     TestCommandLine.Result result = TestCommandLine.withoutDocker().run(command.split(" ", -1));
 
-    FaultRecord kill = FaultsJson.records(RunFolder.open(folder, "latest")).getFirst();
+    FaultRecord kill = FaultsJson.readRecords(RunFolder.open(folder, "latest")).getFirst();
     assertEquals(40, Objects.requireNonNull(kill.healedNanos()) / 1_000_000_000, result.out());
   }
 }

@@ -54,7 +54,7 @@ class LogLineCheckTest {
         "1.0 snapshot\n".repeat(30_000) + "2.0 failed\n" + "x".repeat(1_000) + " panic\n4.0 panic");
 
     Outcome outcome =
-        CHECK.extend(
+        CHECK.addTo(
             Outcome.EMPTY,
             NodeLogs.of(new RunFolder(folder), SampleReports.INFO, new History(List.of())));
     Verdict verdict = outcome.verdictOnRun();

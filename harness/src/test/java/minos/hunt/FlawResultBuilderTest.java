@@ -68,7 +68,7 @@ class FlawResultBuilderTest {
 
     FlawResult row = tally.result();
 
-    assertEquals(3, row.unknown());
+    assertEquals(3, row.unknownTrials());
     assertEquals(
         List.of(
             new FlawResult.Doubt(2, seeded(2), "Fault kill-n1 at 4.5 s was not proven."),

@@ -67,7 +67,7 @@ class CaseStatusTest {
     assertEquals(2, suite(CaseReport.notRun(ONE, "no time")).verdict().exitCode());
     assertEquals(2, suite().verdict().exitCode());
     SuiteReport whole = suite(PASSED);
-    SuiteReport killed = whole.ended(whole.wall(), false, List.of(), whole.cases());
+    SuiteReport killed = whole.ended(whole.wallTime(), false, List.of(), whole.cases());
     assertEquals(2, killed.verdict().exitCode());
   }
 
@@ -109,7 +109,8 @@ class CaseStatusTest {
   @Test
   void is_unavailable_by_how_the_run_ended_and_not_by_its_words() {
     SuiteCase optional =
-        new SuiteCase(ONE.suite(), ONE.name(), ONE.options(), ONE.expects(), true, ONE.where());
+        new SuiteCase(
+            ONE.suite(), ONE.name(), ONE.options(), ONE.expectation(), true, ONE.location());
     String words = "fault clock-jump is not available here: a static program";
     CaseRunResult unavailable = attempt(CaseRunResult.Ending.FAULT_UNAVAILABLE, words);
     CaseRunResult stored =

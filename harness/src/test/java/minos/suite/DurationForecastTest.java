@@ -24,17 +24,17 @@ class DurationForecastTest {
 
   @Test
   void learns_what_the_slowest_of_late_took_beyond_its_time() {
-    forecast.took(REAL, Duration.ofSeconds(50));
-    forecast.took(REAL, Duration.ofSeconds(42));
+    forecast.recordDuration(REAL, Duration.ofSeconds(50));
+    forecast.recordDuration(REAL, Duration.ofSeconds(42));
 
     assertEquals(Duration.ofSeconds(50), forecast.of(REAL));
   }
 
   @Test
   void forgets_what_was_long_ago() {
-    forecast.took(REAL, Duration.ofSeconds(500));
+    forecast.recordDuration(REAL, Duration.ofSeconds(500));
     for (int i = 0; i < 12; i++) {
-      forecast.took(REAL, Duration.ofSeconds(40));
+      forecast.recordDuration(REAL, Duration.ofSeconds(40));
     }
 
     assertEquals(Duration.ofSeconds(40), forecast.of(REAL));
@@ -42,7 +42,7 @@ class DurationForecastTest {
 
   @Test
   void knows_virtual_time_from_real_time() {
-    forecast.took(SIMULATED, Duration.ofSeconds(3));
+    forecast.recordDuration(SIMULATED, Duration.ofSeconds(3));
 
     assertEquals(Duration.ofSeconds(3), forecast.of(SIMULATED));
     assertEquals(Duration.ofSeconds(75), forecast.of(REAL));

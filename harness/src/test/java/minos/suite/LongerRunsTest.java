@@ -19,7 +19,7 @@ class LongerRunsTest {
   void are_for_a_slow_store_in_a_suite_that_may_leave_cases_out(
       int tookSeconds, double mustRun, String time) {
     DurationForecast forecast = new DurationForecast();
-    forecast.took(CASE, Duration.ofSeconds(tookSeconds));
+    forecast.recordDuration(CASE, Duration.ofSeconds(tookSeconds));
 
     int replaced =
         new LongerRuns(new RequiredCases(mustRun, List.of()), forecast).casesToReplace(CASE);

@@ -136,7 +136,8 @@ class StoreOverrideTest {
     Map<String, String> options = new LinkedHashMap<>(one.options());
     options.put(option, value);
     return generated(
-        new SuiteCase(one.suite(), "", options, one.expects(), one.ifAvailable(), one.where()));
+        new SuiteCase(
+            one.suite(), "", options, one.expectation(), one.ifAvailable(), one.location()));
   }
 
   private static SuiteCase generated(SuiteCase one) {
@@ -144,9 +145,9 @@ class StoreOverrideTest {
         one.suite(),
         SuitePlan.name(one.options()),
         one.options(),
-        one.expects(),
+        one.expectation(),
         one.ifAvailable(),
-        one.where());
+        one.location());
   }
 
   private static SuitePlan plan(SuiteCase... cases) {

@@ -3,9 +3,10 @@ package minos.bytes;
 import java.util.function.BiConsumer;
 
 /**
- * How the values of one type are written and read.
+ * Encodes and decodes the values of one type.
  *
- * @param type by which {@link RecordLayout} finds the codec of a component
+ * @param type the class of the values; {@link RecordLayout} uses it to find the codec of a
+ *     component
  */
 public record Codec<T>(
     Class<?> type, BiConsumer<Encoder, T> writer, Decoder.ElementReader<T> reader) {

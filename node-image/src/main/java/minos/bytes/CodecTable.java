@@ -7,64 +7,74 @@ import java.util.Objects;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
 
-/** Builds the codec of a sealed type: a byte with the number of the kind, then its content. */
+/**
+ * Builds the codec of a sealed type: a tag byte that identifies the subtype, followed by the
+ * content.
+ */
 public final class CodecTable<T> {
   private final Class<T> type;
-  private final String noun;
-  private final Codec<?>[] parts;
+  private final String typeName;
+  private final Codec<?>[] componentCodecs;
   private final Map<Class<?>, BiConsumer<Encoder, T>> writers = new HashMap<>();
   private final Map<Integer, Decoder.ElementReader<T>> readers = new HashMap<>();
 
   /**
-   * @param noun names the type in errors
-   * @param parts the codecs of components, see {@link RecordLayout#of}
+   * Creates an empty table.
+   *
+   * @param typeName the name of the type in error messages
+   * @param componentCodecs the codecs of components, see {@link RecordLayout#of}
    */
-  public CodecTable(Class<T> type, String noun, Codec<?>... parts) {
+  public CodecTable(Class<T> type, String typeName, Codec<?>... componentCodecs) {
     this.type = type;
-    this.noun = noun;
-    this.parts = parts;
+    this.typeName = typeName;
+    this.componentCodecs = componentCodecs;
   }
 
-  /** Adds a record, whose components are written in this order. */
-  public <R extends T> CodecTable<T> kind(int number, Class<R> kind, String order) {
-    Codec<R> content = RecordLayout.of(kind, order, parts);
-    writes(kind, (to, value) -> content.encode(value, to.octet(number)));
-    return reads(number, content::decode);
+  /** Registers a record under a tag; its components are written in the given order. */
+  public <R extends T> CodecTable<T> kind(int tag, Class<R> kind, String componentOrder) {
+    Codec<R> content = RecordLayout.of(kind, componentOrder, componentCodecs);
+    addWriter(kind, (to, value) -> content.encode(value, to.octet(tag)));
+    return addReader(tag, content::decode);
   }
 
-  /** Adds a record that only holds a value of another table, whose numbers are its own. */
+  /**
+   * Registers a record that only wraps a value of another table. The wrapper has no tag of its own
+   * and uses that table's tags.
+   */
   public <R extends T, U> CodecTable<T> wrapper(
       Class<R> kind, Function<U, R> wrap, Function<R, U> unwrap, CodecTable<U> table) {
     Codec<U> content = table.codec();
-    table.readers.forEach((number, reader) -> reads(number, from -> wrap.apply(reader.read(from))));
-    return writes(kind, (to, value) -> content.encode(unwrap.apply(value), to));
+    table.readers.forEach((tag, reader) -> addReader(tag, from -> wrap.apply(reader.read(from))));
+    return addWriter(kind, (to, value) -> content.encode(unwrap.apply(value), to));
   }
 
-  /** Adds the writer of an irregular kind, which writes the number, too. */
-  public <R extends T> CodecTable<T> writes(Class<R> kind, BiConsumer<Encoder, R> writer) {
+  /** Registers a custom writer for a subtype. The writer must also write the tag. */
+  public <R extends T> CodecTable<T> addWriter(Class<R> kind, BiConsumer<Encoder, R> writer) {
     writers.put(kind, (to, value) -> writer.accept(to, kind.cast(value)));
     return this;
   }
 
-  /** Adds the reader of what follows a number. */
-  public CodecTable<T> reads(int number, Decoder.ElementReader<T> reader) {
-    if (readers.put(number, reader) != null) {
-      throw new IllegalArgumentException("two kinds of " + noun + " have number " + number);
+  /** Registers the reader for the content that follows a tag. */
+  public CodecTable<T> addReader(int tag, Decoder.ElementReader<T> reader) {
+    if (readers.put(tag, reader) != null) {
+      throw new IllegalArgumentException("two kinds of " + typeName + " have number " + tag);
     }
     return this;
   }
 
   /**
-   * @throws IllegalStateException if the type permits a record that was not added
+   * Builds the codec.
+   *
+   * @throws IllegalStateException if the type permits a record that was not registered
    */
   public Codec<T> codec() {
-    requireAll(type);
+    requireWriters(type);
     return new Codec<>(type, this::write, this::read);
   }
 
-  private void requireAll(Class<?> kind) {
+  private void requireWriters(Class<?> kind) {
     if (kind.isSealed()) {
-      List.of(kind.getPermittedSubclasses()).forEach(this::requireAll);
+      List.of(kind.getPermittedSubclasses()).forEach(this::requireWriters);
     } else if (!writers.containsKey(kind)) {
       throw new IllegalStateException(kind + " has no number");
     }
@@ -75,10 +85,10 @@ public final class CodecTable<T> {
   }
 
   private T read(Decoder from) throws MalformedBytesException {
-    int number = from.octet();
-    Decoder.ElementReader<T> reader = readers.get(number);
+    int tag = from.octet();
+    Decoder.ElementReader<T> reader = readers.get(tag);
     if (reader == null) {
-      throw from.malformed("unknown kind of " + noun + ": " + number);
+      throw from.malformed("unknown kind of " + typeName + ": " + tag);
     }
     return reader.read(from);
   }

@@ -63,17 +63,17 @@ public final class Decoder {
     return Arrays.copyOfRange(bytes, position - length, position);
   }
 
-  public String text() throws MalformedBytesException {
+  public String string() throws MalformedBytesException {
     int length = count();
     String text = new String(bytes, position, length, StandardCharsets.UTF_8);
     if (text.indexOf(REPLACEMENT) >= 0) {
-      check(ByteBuffer.wrap(bytes, position, length));
+      requireValidUtf8(ByteBuffer.wrap(bytes, position, length));
     }
     position += length;
     return text;
   }
 
-  private void check(ByteBuffer utf8) throws MalformedBytesException {
+  private void requireValidUtf8(ByteBuffer utf8) throws MalformedBytesException {
     try {
       CharBuffer ignored = StandardCharsets.UTF_8.newDecoder().decode(utf8);
     } catch (CharacterCodingException e) {
@@ -89,8 +89,8 @@ public final class Decoder {
     return flag == 1;
   }
 
-  public Optional<String> optionalText() throws MalformedBytesException {
-    return optional(Decoder::text);
+  public Optional<String> optionalString() throws MalformedBytesException {
+    return optional(Decoder::string);
   }
 
   public <T> Optional<T> optional(ElementReader<T> value) throws MalformedBytesException {
@@ -124,7 +124,7 @@ public final class Decoder {
   }
 
   /** Creates an exception for a value that the caller does not know; includes the position. */
-  public MalformedBytesException malformed(String how) {
-    return new MalformedBytesException(how + " (byte " + position + ")");
+  public MalformedBytesException malformed(String problem) {
+    return new MalformedBytesException(problem + " (byte " + position + ")");
   }
 }

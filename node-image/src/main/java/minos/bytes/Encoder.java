@@ -46,8 +46,8 @@ public final class Encoder {
     return this;
   }
 
-  /** Writes a text in UTF-8, preceded by its length in bytes. */
-  public Encoder text(String value) {
+  /** Writes a string in UTF-8, preceded by its length in bytes. */
+  public Encoder string(String value) {
     return blob(value.getBytes(StandardCharsets.UTF_8));
   }
 
@@ -55,8 +55,8 @@ public final class Encoder {
     return octet(value ? 1 : 0);
   }
 
-  public Encoder optionalText(Optional<String> value) {
-    return optional(value, this::text);
+  public Encoder optionalString(Optional<String> value) {
+    return optional(value, this::string);
   }
 
   /** Writes a flag, and then the value if there is one. */

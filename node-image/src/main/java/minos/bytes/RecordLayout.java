@@ -11,30 +11,33 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Encodes a record as its components, one after the other. The format names them in their order, so
- * that it does not change with the declaration of the record. Types are inspected once, when the
- * codec is made.
+ * Encodes a record as its components, one after the other. The caller lists the components by name,
+ * so reordering the record's declaration does not change the encoding. Types are inspected once,
+ * when the codec is created.
  */
 public final class RecordLayout {
-  private static final List<Codec<?>> BASIC =
+  private static final List<Codec<?>> BASIC_CODECS =
       List.of(
-          new Codec<String>(String.class, Encoder::text, Decoder::text),
+          new Codec<String>(String.class, Encoder::string, Decoder::string),
           new Codec<Long>(long.class, Encoder::varint, Decoder::varint),
           new Codec<Boolean>(boolean.class, Encoder::flag, Decoder::flag));
 
   /**
-   * @param place among the arguments of the constructor
+   * A component of the record.
+   *
+   * @param argumentIndex its index among the arguments of the constructor
    */
-  private record Part(int place, Method accessor, Codec<Object> codec) {}
+  private record ComponentCodec(int argumentIndex, Method accessor, Codec<Object> codec) {}
 
-  private final List<Part> parts = new ArrayList<>();
+  private final List<ComponentCodec> parts = new ArrayList<>();
   private final Constructor<?> constructor;
 
   /**
-   * Makes the codec of a public record.
+   * Creates the codec of a public record.
    *
-   * @param order the names of all its components, separated by blanks
-   * @param codecs for components other than texts, longs, booleans, lists and optionals
+   * @param order the names of all its components, separated by spaces
+   * @param codecs the codecs for components other than strings, longs, booleans, lists and
+   *     optionals
    */
   public static <R> Codec<R> of(Class<R> type, String order, Codec<?>... codecs) {
     try {
@@ -54,27 +57,28 @@ public final class RecordLayout {
       throw new IllegalArgumentException(type + " has " + declared + ", not " + named);
     }
     for (String name : named) {
-      int place = declared.indexOf(name);
-      Codec<Object> codec = codecOf(components.get(place).getGenericType(), codecs);
-      parts.add(new Part(place, components.get(place).getAccessor(), codec));
+      int argumentIndex = declared.indexOf(name);
+      Codec<Object> codec = codecOf(components.get(argumentIndex).getGenericType(), codecs);
+      parts.add(
+          new ComponentCodec(argumentIndex, components.get(argumentIndex).getAccessor(), codec));
     }
     Class<?>[] types = components.stream().map(RecordComponent::getType).toArray(Class<?>[]::new);
     constructor = type.getConstructor(types);
   }
 
   @SuppressWarnings("unchecked") // a codec is chosen by the type of its values
-  private static Codec<Object> codecOf(Type type, List<Codec<?>> given) {
+  private static Codec<Object> codecOf(Type type, List<Codec<?>> customCodecs) {
     Type raw = type instanceof ParameterizedType generic ? generic.getRawType() : type;
     return (Codec<Object>)
-        Stream.concat(given.stream(), BASIC.stream())
+        Stream.concat(customCodecs.stream(), BASIC_CODECS.stream())
             .filter(codec -> codec.type().equals(raw))
             .findFirst()
-            .orElseGet(() -> containerOf(type, given));
+            .orElseGet(() -> containerOf(type, customCodecs));
   }
 
-  private static Codec<?> containerOf(Type type, List<Codec<?>> given) {
+  private static Codec<?> containerOf(Type type, List<Codec<?>> customCodecs) {
     if (type instanceof ParameterizedType generic) {
-      Codec<Object> element = codecOf(generic.getActualTypeArguments()[0], given);
+      Codec<Object> element = codecOf(generic.getActualTypeArguments()[0], customCodecs);
       if (generic.getRawType().equals(List.class)) {
         return new Codec<List<Object>>(
             List.class,
@@ -93,7 +97,7 @@ public final class RecordLayout {
 
   private void write(Encoder to, Object record) {
     try {
-      for (Part part : parts) {
+      for (ComponentCodec part : parts) {
         part.codec.encode(part.accessor.invoke(record), to);
       }
     } catch (ReflectiveOperationException e) {
@@ -103,8 +107,8 @@ public final class RecordLayout {
 
   private Object read(Decoder from) throws MalformedBytesException {
     Object[] arguments = new Object[parts.size()];
-    for (Part part : parts) {
-      arguments[part.place] = part.codec.decode(from);
+    for (ComponentCodec part : parts) {
+      arguments[part.argumentIndex] = part.codec.decode(from);
     }
     try {
       return constructor.newInstance(arguments);
@@ -113,7 +117,7 @@ public final class RecordLayout {
     }
   }
 
-  /** What the record itself threw, such as its refusal of a decoded value. */
+  /** Returns the exception that the record itself threw, for example to reject a decoded value. */
   private static RuntimeException unwrapped(ReflectiveOperationException e) {
     if (e.getCause() instanceof Error error) {
       throw error;

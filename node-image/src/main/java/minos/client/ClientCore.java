@@ -62,10 +62,10 @@ public final class ClientCore {
   public static final int CALLS_MAX = 1_000;
 
   private static final long NEVER = Long.MAX_VALUE;
-  private static final int ATTEMPTS_PER_LIMIT = 5;
+  private static final int ATTEMPTS_PER_TIMEOUT = 5;
 
-  private final long limitNanos;
-  private final long attemptNanos;
+  private final long callTimeoutNanos;
+  private final long attemptTimeoutNanos;
   private final RequestRouting routing;
   private final UnfinishedCalls attempts = new UnfinishedCalls();
   private final RaftRules rules;
@@ -73,43 +73,46 @@ public final class ClientCore {
   private long lastOrder;
   private Consumer<? super Effect> effects = effect -> {};
 
-  /** The user's calls in order, which is also that of their deadlines. */
+  /** The user's calls, oldest first, and therefore ordered by deadline. */
   private final LinkedHashMap<Long, PendingCall> calls = new LinkedHashMap<>();
 
   private Optional<SessionSequence> session = Optional.empty();
-  private Optional<PendingCall> opening = Optional.empty();
+  private Optional<PendingCall> openSessionCall = Optional.empty();
 
   /**
-   * Creates a client that tries the next server if there is no answer after a fifth of the time
-   * limit.
+   * Creates a client that tries the next server if there is no answer after a fifth of the call
+   * timeout.
    *
-   * @param rules of which only those for clients are used
+   * @param rules only the client rules are used
    */
   public ClientCore(
-      List<NodeId> servers, Duration limit, RaftRules rules, long seed, long nowNanos) {
-    this(servers, limit, limit.dividedBy(ATTEMPTS_PER_LIMIT), rules, seed, nowNanos);
+      List<NodeId> servers, Duration callTimeout, RaftRules rules, long seed, long nowNanos) {
+    this(servers, callTimeout, callTimeout.dividedBy(ATTEMPTS_PER_TIMEOUT), rules, seed, nowNanos);
   }
 
   /**
-   * @param servers to ask; the first is tried first
-   * @param limit time limit of a call; then a change ends as indeterminate and a read as rejected
-   * @param patience how long to wait for a server's answer before trying the next
+   * Creates a client with an explicit timeout for each attempt.
+   *
+   * @param servers the servers to contact; the first is tried first
+   * @param callTimeout the timeout of a call, after which a change ends as indeterminate and a read
+   *     as rejected
+   * @param attemptTimeout how long to wait for a server's answer before trying the next
    */
   public ClientCore(
       List<NodeId> servers,
-      Duration limit,
-      Duration patience,
+      Duration callTimeout,
+      Duration attemptTimeout,
       RaftRules rules,
       long seed,
       long nowNanos) {
     this.rules = rules;
     this.routing = new RequestRouting(servers, seed, nowNanos);
-    this.limitNanos = limit.toNanos();
-    this.attemptNanos = patience.toNanos();
+    this.callTimeoutNanos = callTimeout.toNanos();
+    this.attemptTimeoutNanos = attemptTimeout.toNanos();
     this.nowNanos = nowNanos;
-    if (limitNanos <= 0 || attemptNanos <= 0) {
+    if (callTimeoutNanos <= 0 || attemptTimeoutNanos <= 0) {
       throw new IllegalArgumentException(
-          "time limits must be positive: " + limit + ", " + patience);
+          "time limits must be positive: " + callTimeout + ", " + attemptTimeout);
     }
   }
 
@@ -122,23 +125,23 @@ public final class ClientCore {
   public void step(Event event, Consumer<? super Effect> consumer) {
     effects = consumer;
     switch (event) {
-      case Event.Call(long number, ClientCall call) -> begin(number, call);
+      case Event.Call(long number, ClientCall call) -> startCall(number, call);
       case Event.ReadFrom(NodeId server) -> routing.readFrom(server);
       case Event.Received(NodeId from, ClientResponse response) ->
           attempts
-              .answeredBy(from, response)
+              .removeAnswered(from, response)
               .ifPresent(answered -> onResponse(from, answered, response));
-      case Event.Disconnected(NodeId from, String why) -> onLost(from, true, why);
-      case Event.Unreachable(NodeId to, String why) -> onLost(to, false, why);
+      case Event.Disconnected(NodeId from, String why) -> onConnectionFailure(from, true, why);
+      case Event.Unreachable(NodeId to, String why) -> onConnectionFailure(to, false, why);
       case Event.Tick(long nanos) -> {
         nowNanos = Math.max(nowNanos, nanos);
-        onTime();
+        handleTimeouts();
       }
     }
     sendWaiting();
   }
 
-  private void begin(long call, ClientCall request) {
+  private void startCall(long call, ClientCall request) {
     if (calls.containsKey(call)) {
       throw new IllegalStateException("call " + call + " is already in progress");
     }
@@ -146,9 +149,9 @@ public final class ClientCore {
       throw new IllegalStateException(CALLS_MAX + " calls are in progress; wait for one to end");
     }
     if (calls.isEmpty()) {
-      routing.begin(nowNanos);
+      routing.resetAfterIdle(nowNanos);
     }
-    PendingCall pending = new PendingCall(++lastOrder, call, request, nowNanos + limitNanos);
+    PendingCall pending = new PendingCall(++lastOrder, call, request, nowNanos + callTimeoutNanos);
     calls.put(call, pending);
     attempts.add(pending);
   }
@@ -156,28 +159,31 @@ public final class ClientCore {
   // Sending
 
   private void sendWaiting() {
-    if (routing.pausedUntil() > nowNanos || !attempts.isWaiting()) {
+    if (routing.pausedUntil() > nowNanos || !attempts.hasQueued()) {
       return;
     }
-    for (PendingCall call : attempts.waiting()) {
-      if (mayBeSent(call)) {
+    for (PendingCall call : attempts.queued()) {
+      if (tryPrepareToSend(call)) {
         NodeId to = routing.serverFor(call);
-        ClientRequest request = attempts.send(call, to, nowNanos + attemptNanos);
+        ClientRequest request = attempts.startAttempt(call, to, nowNanos + attemptTimeoutNanos);
         effects.accept(new Effect.Send(to, request));
       }
     }
-    if (opening.isEmpty() && session.isEmpty() && attempts.isWaiting()) {
+    if (openSessionCall.isEmpty() && session.isEmpty() && attempts.hasQueued()) {
       PendingCall open = new PendingCall(++lastOrder, 0, new ClientCall.Open(), NEVER);
-      opening = Optional.of(open);
+      openSessionCall = Optional.of(open);
       attempts.add(open);
       sendWaiting();
     }
   }
 
-  /** Whether a call can be sent; a change first needs a session and a sequence number. */
-  private boolean mayBeSent(PendingCall pending) {
+  /**
+   * Assigns a session and a sequence number to a change if possible; returns whether the call can
+   * be sent.
+   */
+  private boolean tryPrepareToSend(PendingCall pending) {
     if (pending.needsSession()) {
-      session.filter(SessionSequence::hasFreeNumber).ifPresent(pending::enter);
+      session.filter(SessionSequence::hasFreeNumber).ifPresent(pending::joinSession);
     }
     return !pending.needsSession();
   }
@@ -187,42 +193,42 @@ public final class ClientCore {
   private void onResponse(NodeId from, PendingCall pending, ClientResponse response) {
     switch (response) {
       case ClientResponse.Answered(long id, Reply reply) -> {
-        routing.answered(pending);
-        routing.forgetPauses();
+        routing.onAnswered(pending);
+        routing.resetBackoff();
         onReply(pending, reply);
       }
       case ClientResponse.Administered(long id, ClusterView cluster) -> {
-        routing.answered(pending);
+        routing.onAnswered(pending);
         finish(pending, new CallOutcome.Administered(cluster));
       }
       case ClientResponse.Declined(long id, String why) ->
           finish(pending, rejectedUnless(pending.isUnknown(), why));
       case ClientResponse.Rejected(long id, Optional<NodeId> leader) -> {
-        pending.failedBecause("no leader accepted the request");
+        pending.recordFailure("no leader accepted the request");
         attempts.add(pending);
-        routing.turnFrom(from, pending, leader, nowNanos);
+        routing.failOverFrom(from, pending, leader, nowNanos);
       }
       case ClientResponse.NoSpace(long id) -> {
-        pending.failedBecause("the leader's disk is full");
+        pending.recordFailure("the leader's disk is full");
         attempts.add(pending);
-        routing.turnFrom(from, pending, Optional.empty(), nowNanos);
+        routing.failOverFrom(from, pending, Optional.empty(), nowNanos);
       }
       case ClientResponse.Indeterminate(long id, Optional<NodeId> leader) -> {
         pending.markInDoubt();
-        pending.failedBecause("the leader lost its leadership");
+        pending.recordFailure("the leader lost its leadership");
         attempts.add(pending);
-        routing.turnFrom(from, pending, leader, nowNanos);
-        endIfNotToBeRepeated(pending);
+        routing.failOverFrom(from, pending, leader, nowNanos);
+        finishIfNotRetryable(pending);
       }
     }
   }
 
   private void onReply(PendingCall pending, Reply reply) {
     if (reply instanceof Reply.SessionOpened(long id)
-        && pending.kind() instanceof ClientCall.Open) {
-      attempts.forgetLate(pending);
+        && pending.clientCall() instanceof ClientCall.Open) {
+      attempts.forgetTimedOut(pending);
       session = Optional.of(new SessionSequence(id));
-      opening = Optional.empty();
+      openSessionCall = Optional.empty();
     } else if (reply instanceof Reply.NoSession) {
       onNoSession(pending);
     } else {
@@ -232,31 +238,31 @@ public final class ClientCore {
 
   /** The session has expired: this attempt had no effect, but an earlier one may have had. */
   private void onNoSession(PendingCall pending) {
-    pending.failedBecause("the client's session has expired");
-    session = session.filter(current -> !pending.isIn(current));
+    pending.recordFailure("the client's session has expired");
+    session = session.filter(current -> !pending.isInSession(current));
     if (pending.isInDoubt()) {
       finish(pending, new CallOutcome.Indeterminate(pending.lastFailure()));
     } else {
       pending.leaveSession();
       attempts.add(pending);
-      routing.pause(nowNanos);
+      routing.backOff(nowNanos);
     }
   }
 
-  private void onLost(NodeId server, boolean mayHaveArrived, String why) {
-    List<PendingCall> back = attempts.takeBack(server);
-    for (PendingCall pending : back) {
-      pending.failedBecause(server + ": " + why);
+  private void onConnectionFailure(NodeId server, boolean mayHaveArrived, String why) {
+    List<PendingCall> requeued = attempts.requeueSentTo(server);
+    for (PendingCall pending : requeued) {
+      pending.recordFailure(server + ": " + why);
       if (mayHaveArrived) {
         pending.markInDoubt();
       }
-      routing.turnFrom(server, pending, Optional.empty(), nowNanos);
+      routing.failOverFrom(server, pending, Optional.empty(), nowNanos);
     }
-    back.forEach(this::endIfNotToBeRepeated);
+    requeued.forEach(this::finishIfNotRetryable);
   }
 
-  private void endIfNotToBeRepeated(PendingCall pending) {
-    if (pending.mustNotBeRepeated()) {
+  private void finishIfNotRetryable(PendingCall pending) {
+    if (pending.isUnsafeToRetry()) {
       attempts.drop(pending);
       finish(pending, new CallOutcome.Indeterminate(pending.lastFailure()));
     }
@@ -264,31 +270,31 @@ public final class ClientCore {
 
   // Time
 
-  private void onTime() {
+  private void handleTimeouts() {
     while (!calls.isEmpty() && calls.firstEntry().getValue().deadline() <= nowNanos) {
       PendingCall overdue = calls.firstEntry().getValue();
       if (attempts.drop(overdue)) {
         overdue.markInDoubt();
       }
-      finish(overdue, outcomeAtTheLimit(overdue));
+      finish(overdue, timeoutOutcome(overdue));
     }
     while (attempts.nextDeadline() <= nowNanos) {
-      onLate(attempts.takeBackOldest());
+      onAttemptTimeout(attempts.requeueOldest());
     }
   }
 
-  private void onLate(UnfinishedCalls.Attempt late) {
+  private void onAttemptTimeout(UnfinishedCalls.Attempt late) {
     PendingCall pending = late.pending();
     pending.markInDoubt();
-    pending.failedBecause(late.server() + " did not answer");
-    routing.passOver(late.server(), pending);
-    endIfNotToBeRepeated(pending);
+    pending.recordFailure(late.server() + " did not answer");
+    routing.skipUnresponsive(late.server(), pending);
+    finishIfNotRetryable(pending);
   }
 
-  private CallOutcome outcomeAtTheLimit(PendingCall overdue) {
-    String why = overdue.lastFailure() + "; gave up after " + limitNanos / 1_000_000 + " ms";
-    boolean isAsk = overdue.kind() instanceof ClientCall.Ask;
-    return rejectedUnless(!isAsk && rules.isUnknownAtTheLimit(overdue.isUnknown()), why);
+  private CallOutcome timeoutOutcome(PendingCall overdue) {
+    String why = overdue.lastFailure() + "; gave up after " + callTimeoutNanos / 1_000_000 + " ms";
+    boolean isRead = overdue.clientCall() instanceof ClientCall.Ask;
+    return rejectedUnless(!isRead && rules.isUnknownAtTheLimit(overdue.isUnknown()), why);
   }
 
   /** Rejected, unless an earlier attempt may have taken effect. */
@@ -297,16 +303,16 @@ public final class ClientCore {
   }
 
   private void finish(PendingCall pending, CallOutcome outcome) {
-    boolean ended = calls.remove(pending.call(), pending);
+    boolean ended = calls.remove(pending.callNumber(), pending);
     Assertion.that(ended, "a call must end only once");
-    pending.settle();
-    attempts.forgetLate(pending);
+    pending.releaseSequence();
+    attempts.forgetTimedOut(pending);
     if (calls.isEmpty()) {
       // An unused session does no harm.
-      opening.ifPresent(attempts::drop);
-      opening = Optional.empty();
+      openSessionCall.ifPresent(attempts::drop);
+      openSessionCall = Optional.empty();
     }
-    effects.accept(new Effect.Finish(pending.call(), outcome));
+    effects.accept(new Effect.Finish(pending.callNumber(), outcome));
   }
 
   /** Whether any call is in progress. */
@@ -318,7 +324,7 @@ public final class ClientCore {
   public long nextDeadlineNanos() {
     long callDeadline = calls.isEmpty() ? NEVER : calls.firstEntry().getValue().deadline();
     long pause = routing.pausedUntil();
-    long sending = attempts.isWaiting() && nowNanos < pause ? pause : NEVER;
-    return Math.min(callDeadline, Math.min(attempts.nextDeadline(), sending));
+    long sendDeadline = attempts.hasQueued() && nowNanos < pause ? pause : NEVER;
+    return Math.min(callDeadline, Math.min(attempts.nextDeadline(), sendDeadline));
   }
 }

@@ -11,6 +11,8 @@ public sealed interface ClientRequest {
   record Propose(long id, Command command) implements ClientRequest {}
 
   /**
+   * A read.
+   *
    * @param anywhere whether any server may answer, after it has asked the leader; otherwise only
    *     the leader may
    */

@@ -10,8 +10,8 @@ public sealed interface ClusterAdminRequest {
   record Members() implements ClusterAdminRequest {}
 
   /**
-   * Changes the members; completes when the new members decide without the removed ones. Requesting
-   * the same change twice has no further effect.
+   * Changes the membership; completes when the new members form quorums without the removed
+   * members. Requesting the same change twice has no further effect.
    */
   record Change(MembershipChange change) implements ClusterAdminRequest {}
 

@@ -10,8 +10,8 @@ import minos.raft.Assertion;
  */
 final class PendingCall {
   private final long order;
-  private final long call;
-  private final ClientCall kind;
+  private final long callNumber;
+  private final ClientCall clientCall;
   private final long deadline;
   private Optional<SessionSequence> session = Optional.empty();
   private long sequence;
@@ -19,14 +19,16 @@ final class PendingCall {
   private String lastFailure = "no answer";
 
   /**
-   * @param order position among all calls
-   * @param call the user's number for it
-   * @param deadline when it must end, on the client's clock
+   * Creates a pending call.
+   *
+   * @param order its position among all calls
+   * @param callNumber the user's number for the call
+   * @param deadline when the call must end, on the client's clock
    */
-  PendingCall(long order, long call, ClientCall kind, long deadline) {
+  PendingCall(long order, long callNumber, ClientCall clientCall, long deadline) {
     this.order = order;
-    this.call = call;
-    this.kind = kind;
+    this.callNumber = callNumber;
+    this.clientCall = clientCall;
     this.deadline = deadline;
   }
 
@@ -34,12 +36,12 @@ final class PendingCall {
     return order;
   }
 
-  long call() {
-    return call;
+  long callNumber() {
+    return callNumber;
   }
 
-  ClientCall kind() {
-    return kind;
+  ClientCall clientCall() {
+    return clientCall;
   }
 
   long deadline() {
@@ -48,21 +50,21 @@ final class PendingCall {
 
   /** Whether any server may answer it. */
   boolean isForAnyServer() {
-    return kind instanceof ClientCall.Ask ask && ask.anywhere();
+    return clientCall instanceof ClientCall.Ask ask && ask.anywhere();
   }
 
   boolean needsSession() {
-    return kind instanceof ClientCall.Change && session.isEmpty();
+    return clientCall instanceof ClientCall.Change && session.isEmpty();
   }
 
   /** Assigns a session and a sequence number, which all attempts use. */
-  void enter(SessionSequence opened) {
+  void joinSession(SessionSequence opened) {
     Assertion.that(needsSession(), "a change must have only one sequence number");
     session = Optional.of(opened);
-    sequence = opened.takeNumber();
+    sequence = opened.allocateNumber();
   }
 
-  boolean isIn(SessionSequence other) {
+  boolean isInSession(SessionSequence other) {
     return session.filter(own -> own == other).isPresent();
   }
 
@@ -72,17 +74,17 @@ final class PendingCall {
    */
   void leaveSession() {
     Assertion.that(!inDoubt, "a change that may have taken effect must stay in its session");
-    settle();
+    releaseSequence();
     session = Optional.empty();
   }
 
   /** Releases the sequence number, because no further attempt will use it. */
-  void settle() {
-    session.ifPresent(opened -> opened.settle(sequence));
+  void releaseSequence() {
+    session.ifPresent(opened -> opened.release(sequence));
   }
 
   ClientRequest request(long id) {
-    return switch (kind) {
+    return switch (clientCall) {
       case ClientCall.Ask ask -> new ClientRequest.Read(id, ask.query(), ask.anywhere());
       case ClientCall.Administer administer ->
           new ClientRequest.Administer(id, administer.request());
@@ -108,7 +110,7 @@ final class PendingCall {
 
   /** Whether the outcome is unknown to the user, because an attempt may have been executed. */
   boolean isUnknown() {
-    return switch (kind) {
+    return switch (clientCall) {
       case ClientCall.Ask ask -> false;
       case ClientCall.Open open -> false;
       case ClientCall.Change change -> inDoubt;
@@ -118,13 +120,13 @@ final class PendingCall {
   }
 
   /** Whether a retry could take effect again, as for a leadership transfer without a target. */
-  boolean mustNotBeRepeated() {
+  boolean isUnsafeToRetry() {
     return isUnknown()
-        && kind instanceof ClientCall.Administer(ClusterAdminRequest.Transfer transfer)
+        && clientCall instanceof ClientCall.Administer(ClusterAdminRequest.Transfer transfer)
         && transfer.target().isEmpty();
   }
 
-  void failedBecause(String why) {
+  void recordFailure(String why) {
     lastFailure = why;
   }
 

@@ -7,8 +7,8 @@ import java.util.SplittableRandom;
 import minos.raft.NodeId;
 
 /**
- * Chooses the server for the next attempt of a call, and pauses while no server seems to lead. All
- * times are in nanoseconds on the client's clock.
+ * Chooses the server for the next attempt of a call, and backs off while there seems to be no
+ * leader. All times are in nanoseconds on the client's clock.
  */
 final class RequestRouting {
   private static final long FIRST_PAUSE_NANOS = Duration.ofMillis(10).toNanos();
@@ -17,30 +17,32 @@ final class RequestRouting {
   private final ServerSelector servers;
 
   /** Selects the server for reads that any server may answer; stays with one while it answers. */
-  private final ServerSelector anyServers;
+  private final ServerSelector readServers;
 
   private final SplittableRandom random;
   private long pauseLimit = FIRST_PAUSE_NANOS;
   private long pausedUntil;
 
   /**
-   * @param servers to ask; the first is tried first
+   * Creates the routing.
+   *
+   * @param servers the servers to contact; the first is tried first
    */
   RequestRouting(List<NodeId> servers, long seed, long now) {
     this.servers = new ServerSelector(servers);
-    this.anyServers = new ServerSelector(servers);
+    this.readServers = new ServerSelector(servers);
     this.random = new SplittableRandom(seed);
     this.pausedUntil = now;
   }
 
-  /** Forgets earlier pauses, because a call begins after a time without calls. */
-  void begin(long now) {
-    forgetPauses();
+  /** Ends and resets the backoff, because a call starts after an idle period. */
+  void resetAfterIdle(long now) {
+    resetBackoff();
     pausedUntil = now;
   }
 
   /** Makes the next pause short again. */
-  void forgetPauses() {
+  void resetBackoff() {
     pauseLimit = FIRST_PAUSE_NANOS;
   }
 
@@ -50,7 +52,7 @@ final class RequestRouting {
   }
 
   /** Pauses for between half the limit and the limit, then doubles it: exponential backoff. */
-  void pause(long now) {
+  void backOff(long now) {
     if (now >= pausedUntil) {
       pausedUntil = now + pauseLimit / 2 + random.nextLong(pauseLimit / 2);
       pauseLimit = Math.min(2 * pauseLimit, LONGEST_PAUSE_NANOS);
@@ -58,41 +60,41 @@ final class RequestRouting {
   }
 
   NodeId serverFor(PendingCall call) {
-    return serversFor(call).target();
+    return selectorFor(call).target();
   }
 
-  private ServerSelector serversFor(PendingCall call) {
-    return call.isForAnyServer() ? anyServers : servers;
+  private ServerSelector selectorFor(PendingCall call) {
+    return call.isForAnyServer() ? readServers : servers;
   }
 
-  /** Selects the server for reads that any server may answer, if it is one of those to ask. */
+  /** Selects the server for reads that any server may answer; ignores an unknown server. */
   void readFrom(NodeId server) {
-    anyServers.select(server);
+    readServers.select(server);
   }
 
   /** Records that a server has answered, so that the client stays with it. */
-  void answered(PendingCall call) {
-    serversFor(call).settle();
+  void onAnswered(PendingCall call) {
+    selectorFor(call).resetRedirects();
   }
 
   /**
-   * Switches to another server, unless an earlier answer has already done so.
+   * Switches to another server, unless an earlier response has already caused the switch.
    *
-   * @param leader that this server named
+   * @param leader the leader that this server named
    */
-  void turnFrom(NodeId server, PendingCall call, Optional<NodeId> leader, long now) {
-    ServerSelector asked = serversFor(call);
+  void failOverFrom(NodeId server, PendingCall call, Optional<NodeId> leader, long now) {
+    ServerSelector selector = selectorFor(call);
     Optional<NodeId> hint = call.isForAnyServer() ? Optional.empty() : leader;
-    if (server.equals(asked.target()) && !asked.follow(hint)) {
-      pause(now);
+    if (server.equals(selector.target()) && !selector.followRedirect(hint)) {
+      backOff(now);
     }
   }
 
   /** Switches to the next server at once, because the current one does not answer. */
-  void passOver(NodeId silent, PendingCall call) {
-    ServerSelector asked = serversFor(call);
-    if (silent.equals(asked.target())) {
-      asked.next();
+  void skipUnresponsive(NodeId silent, PendingCall call) {
+    ServerSelector selector = selectorFor(call);
+    if (silent.equals(selector.target())) {
+      selector.selectNext();
     }
   }
 }

@@ -14,7 +14,7 @@ public sealed interface ServerAdminResponse {
    * The current state of a server.
    *
    * @param detached whether {@link ServerAdminRequest.Detach} has isolated it
-   * @param servers of its cluster, with their addresses
+   * @param servers the servers of its cluster, with their addresses
    * @param learners servers that do not vote
    */
   record ServerStatus(
@@ -29,7 +29,7 @@ public sealed interface ServerAdminResponse {
       implements ServerAdminResponse {}
 
   /**
-   * How far the log of a server reaches, is committed, and is applied.
+   * The first, commit, applied and last index of a server's log.
    *
    * @param firstIndex only the snapshot holds earlier entries
    */

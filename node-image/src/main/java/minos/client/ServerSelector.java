@@ -7,52 +7,52 @@ import minos.raft.NodeId;
 /** Selects the server to ask next: the last known leader, or the next in turn. */
 final class ServerSelector {
   /** Limit of redirects in a row, since two servers may name each other as leader. */
-  private static final int HOPS_MAX = 2;
+  private static final int REDIRECTS_MAX = 2;
 
-  private final List<NodeId> all;
+  private final List<NodeId> servers;
   private int target;
 
   /**
    * The server last chosen without a redirect. Redirects do not change it: otherwise two removed
    * servers that name each other would be asked forever.
    */
-  private int turn;
+  private int roundRobinIndex;
 
-  private int hops;
+  private int redirects;
 
-  ServerSelector(List<NodeId> all) {
-    if (all.isEmpty()) {
+  ServerSelector(List<NodeId> servers) {
+    if (servers.isEmpty()) {
       throw new IllegalArgumentException("a client needs at least one server to ask");
     }
-    this.all = List.copyOf(all);
+    this.servers = List.copyOf(servers);
   }
 
   NodeId target() {
-    return all.get(target);
+    return servers.get(target);
   }
 
-  /** Selects this server, if it is one of those to ask. */
+  /** Selects this server; ignores an unknown server. */
   void select(NodeId server) {
-    int place = all.indexOf(server);
-    if (place >= 0) {
-      target = place;
-      turn = place;
-      hops = 0;
+    int index = servers.indexOf(server);
+    if (index >= 0) {
+      target = index;
+      roundRobinIndex = index;
+      redirects = 0;
     }
   }
 
   /** Selects the next server in turn, skipping the one that was just asked. */
-  void next() {
-    turn = (turn + 1) % all.size();
-    if (turn == target) {
-      turn = (turn + 1) % all.size();
+  void selectNext() {
+    roundRobinIndex = (roundRobinIndex + 1) % servers.size();
+    if (roundRobinIndex == target) {
+      roundRobinIndex = (roundRobinIndex + 1) % servers.size();
     }
-    target = turn;
+    target = roundRobinIndex;
   }
 
   /** Records that the selected server has answered and is the leader. */
-  void settle() {
-    hops = 0;
+  void resetRedirects() {
+    redirects = 0;
   }
 
   /**
@@ -60,14 +60,14 @@ final class ServerSelector {
    *
    * @return whether to ask it at once
    */
-  boolean follow(Optional<NodeId> leader) {
-    int hinted = leader.map(all::indexOf).orElse(-1);
-    if (hinted < 0 || hinted == target || hops >= HOPS_MAX) {
-      hops = 0;
-      next();
+  boolean followRedirect(Optional<NodeId> leader) {
+    int hinted = leader.map(servers::indexOf).orElse(-1);
+    if (hinted < 0 || hinted == target || redirects >= REDIRECTS_MAX) {
+      redirects = 0;
+      selectNext();
       return false;
     }
-    hops++;
+    redirects++;
     target = hinted;
     return true;
   }

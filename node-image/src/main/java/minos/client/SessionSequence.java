@@ -15,8 +15,8 @@ final class SessionSequence {
   static final int WINDOW = 1_000;
 
   private final long id;
-  private final TreeSet<Long> unsettled = new TreeSet<>();
-  private long last;
+  private final TreeSet<Long> outstanding = new TreeSet<>();
+  private long lastSequence;
 
   SessionSequence(long id) {
     Assertion.that(id > 0, "the id of a session must be a log index");
@@ -29,27 +29,27 @@ final class SessionSequence {
 
   /** Whether another number may be used now. */
   boolean hasFreeNumber() {
-    return last - acknowledged() < WINDOW;
+    return lastSequence - acknowledged() < WINDOW;
   }
 
-  long takeNumber() {
+  long allocateNumber() {
     Assertion.that(hasFreeNumber(), "too many changes in this session have no outcome yet");
-    unsettled.add(++last);
-    return last;
+    outstanding.add(++lastSequence);
+    return lastSequence;
   }
 
   /**
    * Records that a change has an outcome or will not be retried, so that the store may forget its
    * reply.
    */
-  void settle(long sequence) {
-    unsettled.remove(sequence);
+  void release(long sequence) {
+    outstanding.remove(sequence);
   }
 
   /**
    * The number up to which all changes have an outcome, so that the store may forget their replies.
    */
   long acknowledged() {
-    return unsettled.isEmpty() ? last : unsettled.first() - 1;
+    return outstanding.isEmpty() ? lastSequence : outstanding.first() - 1;
   }
 }

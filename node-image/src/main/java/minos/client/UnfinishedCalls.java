@@ -22,52 +22,50 @@ final class UnfinishedCalls {
    */
   record Attempt(PendingCall pending, NodeId server, long deadline) {}
 
-  /**
-   * The requests without an answer, by id, in the order of sending, which is also that of the
-   * deadlines.
-   */
-  private final LinkedHashMap<Long, Attempt> awaited = new LinkedHashMap<>();
+  /** The unanswered requests by id, oldest first, and therefore ordered by deadline. */
+  private final LinkedHashMap<Long, Attempt> inFlight = new LinkedHashMap<>();
 
   /** Attempts whose deadline has passed, while their calls are unfinished. */
-  private final Map<Long, Attempt> late = new HashMap<>();
+  private final Map<Long, Attempt> timedOut = new HashMap<>();
 
-  private final SortedSet<PendingCall> waiting =
+  private final SortedSet<PendingCall> queued =
       new TreeSet<>(Comparator.comparingLong(PendingCall::order));
   private long lastId;
 
   /** Marks a call to be sent, or to be sent again. */
   void add(PendingCall pending) {
-    waiting.add(pending);
+    queued.add(pending);
   }
 
   /** The calls to send, in their original order, including those that have to be sent again. */
-  List<PendingCall> waiting() {
-    return List.copyOf(waiting);
+  List<PendingCall> queued() {
+    return List.copyOf(queued);
   }
 
-  boolean isWaiting() {
-    return !waiting.isEmpty();
+  boolean hasQueued() {
+    return !queued.isEmpty();
   }
 
   /** Records an attempt and returns its request, with a new id. */
-  ClientRequest send(PendingCall call, NodeId server, long deadline) {
-    waiting.remove(call);
-    awaited.put(++lastId, new Attempt(call, server, deadline));
+  ClientRequest startAttempt(PendingCall call, NodeId server, long deadline) {
+    queued.remove(call);
+    inFlight.put(++lastId, new Attempt(call, server, deadline));
     return call.request(lastId);
   }
 
   /**
-   * Removes and returns the call that this response answers. For an attempt that was already late,
-   * only a reply counts: otherwise a client whose every attempt is late would never get one.
+   * Removes and returns the call that this response answers. An attempt that has timed out accepts
+   * only a reply from the store, not a rejection. Ignoring late replies too would starve a client
+   * whose attempts all time out.
    */
-  Optional<PendingCall> answeredBy(NodeId server, ClientResponse response) {
-    boolean inTime = awaited.containsKey(response.id());
-    Attempt attempt = inTime ? awaited.get(response.id()) : late.get(response.id());
+  Optional<PendingCall> removeAnswered(NodeId server, ClientResponse response) {
+    boolean inTime = inFlight.containsKey(response.id());
+    Attempt attempt = inTime ? inFlight.get(response.id()) : timedOut.get(response.id());
     if (attempt == null || !attempt.server.equals(server) || !(inTime || isReply(response))) {
       return Optional.empty();
     }
     if (inTime) {
-      awaited.remove(response.id());
+      inFlight.remove(response.id());
     } else {
       boolean ignored = drop(attempt.pending);
     }
@@ -80,36 +78,36 @@ final class UnfinishedCalls {
   }
 
   /** Marks all calls that were sent to this server to be sent again. */
-  List<PendingCall> takeBack(NodeId server) {
-    List<PendingCall> back =
-        awaited.values().stream()
+  List<PendingCall> requeueSentTo(NodeId server) {
+    List<PendingCall> requeued =
+        inFlight.values().stream()
             .filter(attempt -> attempt.server.equals(server))
             .map(Attempt::pending)
             .toList();
-    awaited.values().removeIf(attempt -> attempt.server.equals(server));
-    waiting.addAll(back);
-    return back;
+    inFlight.values().removeIf(attempt -> attempt.server.equals(server));
+    queued.addAll(requeued);
+    return requeued;
   }
 
   /** Marks the call of the oldest attempt to be sent again, because its answer is late. */
-  Attempt takeBackOldest() {
-    Map.Entry<Long, Attempt> first = awaited.pollFirstEntry();
+  Attempt requeueOldest() {
+    Map.Entry<Long, Attempt> first = inFlight.pollFirstEntry();
     Attempt attempt = first.getValue();
-    late.put(first.getKey(), attempt);
-    waiting.add(attempt.pending);
+    timedOut.put(first.getKey(), attempt);
+    queued.add(attempt.pending);
     return attempt;
   }
 
   /** Ignores further answers to late attempts of this call. */
-  void forgetLate(PendingCall pending) {
-    if (!late.isEmpty()) {
-      late.values().removeIf(attempt -> attempt.pending == pending);
+  void forgetTimedOut(PendingCall pending) {
+    if (!timedOut.isEmpty()) {
+      timedOut.values().removeIf(attempt -> attempt.pending == pending);
     }
   }
 
   /** The time from which the next answer counts as late. */
   long nextDeadline() {
-    return awaited.isEmpty() ? NEVER : awaited.firstEntry().getValue().deadline;
+    return inFlight.isEmpty() ? NEVER : inFlight.firstEntry().getValue().deadline;
   }
 
   /**
@@ -118,8 +116,8 @@ final class UnfinishedCalls {
    * @return whether it was waiting for an answer
    */
   boolean drop(PendingCall pending) {
-    forgetLate(pending);
-    waiting.remove(pending);
-    return awaited.values().removeIf(attempt -> attempt.pending == pending);
+    forgetTimedOut(pending);
+    queued.remove(pending);
+    return inFlight.values().removeIf(attempt -> attempt.pending == pending);
   }
 }

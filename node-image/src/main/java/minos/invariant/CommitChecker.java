@@ -21,19 +21,19 @@ public final class CommitChecker {
   /**
    * A committed entry.
    *
-   * @param term in which it was first committed
+   * @param term the term in which it was first committed
    */
   public record Committed(EntryId id, long term) {}
 
   /** The states of servers are compared once per this many entries, since digests take time. */
-  private static final int COMPARED = 32;
+  private static final int DIGEST_INTERVAL = 32;
 
   private final List<Committed> entries = new ArrayList<>();
   private final List<Optional<Reply>> replies = new ArrayList<>();
   private final List<Long> digests = new ArrayList<>();
   private final StoreModel model;
-  private long acknowledged;
-  private long installed;
+  private long acknowledgedIndex;
+  private long installedSnapshots;
 
   public CommitChecker(StoreModel model) {
     this.model = model;
@@ -52,21 +52,22 @@ public final class CommitChecker {
     int index = (int) entry.index();
     if (index <= entries.size()) {
       EntryId known = entries.get(index - 1).id();
-      PropertyViolationError.unless(known.equals(entry.id()), "State Machine Safety", known, entry);
+      PropertyViolationError.throwUnless(
+          known.equals(entry.id()), "State Machine Safety", known, entry);
       return false;
     }
-    PropertyViolationError.unless(
+    PropertyViolationError.throwUnless(
         index == entries.size() + 1, "Commit", "entries are missing before", entry);
     entries.add(new Committed(entry.id(), term));
     replies.add(
         entry.kind() == Entry.Kind.COMMAND
-            ? Optional.of(model.apply(entry.index(), stamped(entry.payload())))
+            ? Optional.of(model.apply(entry.index(), decodeCommand(entry.payload())))
             : Optional.empty());
-    digests.add(entry.index() % COMPARED == 0 ? model.digest() : 0);
+    digests.add(entry.index() % DIGEST_INTERVAL == 0 ? model.digest() : 0);
     return true;
   }
 
-  public static TimestampedCommand stamped(Payload payload) {
+  public static TimestampedCommand decodeCommand(Payload payload) {
     try {
       return TimestampedCommand.decode(payload);
     } catch (MalformedBytesException e) {
@@ -76,54 +77,59 @@ public final class CommitChecker {
 
   public void onReply(NodeId server, Entry entry, Reply reply, LongSupplier digest) {
     int at = (int) entry.index() - 1;
-    PropertyViolationError.unless(
+    PropertyViolationError.throwUnless(
         replies.get(at).equals(Optional.of(reply)), "Exactly once", entry, reply, replies.get(at));
-    if (entry.index() % COMPARED == 0) {
+    if (entry.index() % DIGEST_INTERVAL == 0) {
       compareStates(server, entry.index(), digest.getAsLong());
     }
   }
 
   /** Checks the state that a server begins to write as a snapshot. */
-  public void onSnapshot(NodeId server, SnapshotMetadata mark, long digest) {
+  public void onSnapshot(NodeId server, SnapshotMetadata snapshot, long digest) {
     boolean committed =
-        mark.index() <= entries.size()
-            && entries.get((int) mark.index() - 1).id().equals(mark.last());
-    PropertyViolationError.unless(
-        committed, "Snapshots", server, "has a snapshot up to the uncommitted entry", mark.last());
-    compareStates(server, mark.index(), digest);
+        snapshot.index() <= entries.size()
+            && entries.get((int) snapshot.index() - 1).id().equals(snapshot.last());
+    PropertyViolationError.throwUnless(
+        committed,
+        "Snapshots",
+        server,
+        "has a snapshot up to the uncommitted entry",
+        snapshot.last());
+    compareStates(server, snapshot.index(), digest);
   }
 
   /** Records that a server has replaced its state by a leader's snapshot. */
-  public void onInstalled(NodeId server, SnapshotMetadata mark, long digest) {
-    installed++;
-    onSnapshot(server, mark, digest);
+  public void onInstalled(NodeId server, SnapshotMetadata snapshot, long digest) {
+    installedSnapshots++;
+    onSnapshot(server, snapshot, digest);
   }
 
   private void compareStates(NodeId server, long index, long digest) {
     long known = digests.set((int) index - 1, digest);
-    PropertyViolationError.unless(known == 0 || known == digest, "Equal states", server, index);
+    PropertyViolationError.throwUnless(
+        known == 0 || known == digest, "Equal states", server, index);
   }
 
   /** The number of leaders' snapshots that servers have installed. */
-  public long installed() {
-    return installed;
+  public long installedSnapshots() {
+    return installedSnapshots;
   }
 
   public void onAcknowledged(long index) {
-    acknowledged = Math.max(acknowledged, index);
+    acknowledgedIndex = Math.max(acknowledgedIndex, index);
   }
 
   /** The highest acknowledged index, which every read that begins now must see. */
-  public long acknowledged() {
-    return acknowledged;
+  public long acknowledgedIndex() {
+    return acknowledgedIndex;
   }
 
   /**
    * Checks the read index, not the value, since a stale read may return the right value by luck.
    */
-  public void onRead(NodeId server, long floor, long atIndex, long applied) {
-    PropertyViolationError.unless(
-        atIndex >= floor, "Reads", server, "read at", atIndex, "after", floor);
-    acknowledged = Math.max(acknowledged, applied);
+  public void onRead(NodeId server, long minReadIndex, long atIndex, long applied) {
+    PropertyViolationError.throwUnless(
+        atIndex >= minReadIndex, "Reads", server, "read at", atIndex, "after", minReadIndex);
+    acknowledgedIndex = Math.max(acknowledgedIndex, applied);
   }
 }

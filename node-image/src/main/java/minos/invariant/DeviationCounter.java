@@ -11,17 +11,20 @@ import minos.raft.flaw.Flaw;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Counts how often the rules of a flaw give another answer than those of the paper. As long as they
- * give the same answers, servers with the flaw behave like correct ones, so no test can detect it.
- * Not thread-safe.
+ * Counts how often the rules of a flaw decide differently from the Raft paper. As long as they
+ * decide the same, servers with the flaw behave like correct servers, so no test can detect the
+ * flaw. Not thread-safe.
  */
 public final class DeviationCounter {
-  /** Rules that count only what this flaw changes, and ask the flaw directly for all others. */
-  private static final ClassValue<Constructor<?>> COUNTED =
+  /**
+   * For each flaw class, the constructor of a delegate that counts only the rules that the flaw
+   * overrides, and calls the flaw directly for the other rules.
+   */
+  private static final ClassValue<Constructor<?>> DELEGATE_CONSTRUCTORS =
       new ClassValue<>() {
         @Override
         protected Constructor<?> computeValue(Class<?> flaw) {
-          return RulesDelegate.constructor(rule -> isBrokenBy(flaw, rule));
+          return RulesDelegate.constructor(rule -> isOverriddenBy(flaw, rule));
         }
       };
 
@@ -33,7 +36,7 @@ public final class DeviationCounter {
   }
 
   /** Whether a flaw replaces this rule; what all flaws have in common does not count. */
-  private static boolean isBrokenBy(Class<?> flaw, Method rule) {
+  private static boolean isOverriddenBy(Class<?> flaw, Method rule) {
     try {
       Class<?> owner = flaw.getMethod(rule.getName(), rule.getParameterTypes()).getDeclaringClass();
       return !owner.isInterface() && !owner.equals(Flaw.class);
@@ -48,9 +51,9 @@ public final class DeviationCounter {
         Proxy.newProxyInstance(
             RaftRules.class.getClassLoader(),
             new Class<?>[] {RaftRules.class},
-            (proxy, rule, arguments) -> answer(rule, arguments));
+            (proxy, rule, arguments) -> invokeAndCount(rule, arguments));
     try {
-      return (RaftRules) COUNTED.get(flaw.getClass()).newInstance(counting, flaw);
+      return (RaftRules) DELEGATE_CONSTRUCTORS.get(flaw.getClass()).newInstance(counting, flaw);
     } catch (ReflectiveOperationException e) {
       throw new IllegalStateException("cannot create rules that count: " + e, e);
     }
@@ -61,28 +64,28 @@ public final class DeviationCounter {
     return deviations;
   }
 
-  private @Nullable Object answer(Method rule, @Nullable Object @Nullable [] arguments)
+  private @Nullable Object invokeAndCount(Method rule, @Nullable Object @Nullable [] arguments)
       throws Throwable {
     try {
-      Object given = rule.invoke(flaw, arguments);
-      if (deviates(given, rule, arguments)) {
+      Object flawResult = rule.invoke(flaw, arguments);
+      if (deviates(flawResult, rule, arguments)) {
         deviations++;
       }
-      return given;
+      return flawResult;
     } catch (InvocationTargetException e) {
       throw e.getCause() == null ? e : e.getCause();
     }
   }
 
   /**
-   * Whether the paper gives another answer. A random answer always counts as another one: to draw a
-   * second one would change the run.
+   * Whether the paper gives a different answer. A random answer always counts as different, because
+   * drawing a second random number would change the run.
    */
   private static boolean deviates(
-      @Nullable Object given, Method rule, @Nullable Object @Nullable [] arguments)
+      @Nullable Object flawResult, Method rule, @Nullable Object @Nullable [] arguments)
       throws ReflectiveOperationException {
     return isRandom(arguments)
-        || !Objects.equals(given, rule.invoke(RaftRules.OF_THE_PAPER, arguments));
+        || !Objects.equals(flawResult, rule.invoke(RaftRules.OF_THE_PAPER, arguments));
   }
 
   private static boolean isRandom(@Nullable Object @Nullable [] arguments) {

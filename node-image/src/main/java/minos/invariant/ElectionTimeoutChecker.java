@@ -13,14 +13,14 @@ import minos.raft.Role;
  * leader, and that not all timeouts are equal.
  */
 final class ElectionTimeoutChecker {
-  private static final long ROOM = 2_000_000;
-  private static final int EQUAL_MAX = 5;
+  private static final long SLACK_NANOS = 2_000_000;
+  private static final int EQUAL_WAITS_MAX = 5;
 
   /** The election timeout of one server, by its monotonic clock. */
   private static final class Timer {
-    private long since;
-    private long askedAt;
-    private boolean undisturbed;
+    private long startedAt;
+    private long lastPreVoteAt;
+    private boolean notResetSincePreVote;
   }
 
   private final Map<NodeId, Timer> timers = new HashMap<>();
@@ -28,18 +28,18 @@ final class ElectionTimeoutChecker {
   private int equalWaits;
 
   /** Records that the election timeout of a server starts again. */
-  void restart(ObservedServer server) {
+  void resetTimer(ObservedServer server) {
     Timer timer = timers.computeIfAbsent(server.id(), id -> new Timer());
-    timer.since = server.monotonic();
-    timer.undisturbed = false;
+    timer.startedAt = server.monotonicNanos();
+    timer.notResetSincePreVote = false;
   }
 
-  void onSaid(ObservedServer from, Message message) {
+  void onMessageProduced(ObservedServer from, Message message) {
     if (message instanceof Message.PreVoteRequest) {
-      onAsked(from);
+      onPreVoteRequest(from);
     } else if (message instanceof Message.VoteRequest
         || (message instanceof Message.VoteReply reply && reply.granted())) {
-      restart(from);
+      resetTimer(from);
     }
   }
 
@@ -47,22 +47,22 @@ final class ElectionTimeoutChecker {
    * Checks that election timeouts vary; Pre-Vote requests of a server at the same instant count as
    * one.
    */
-  private void onAsked(ObservedServer server) {
+  private void onPreVoteRequest(ObservedServer server) {
     Timer timer = timers.computeIfAbsent(server.id(), id -> new Timer());
-    long now = server.monotonic();
-    if (timer.askedAt == now) {
+    long now = server.monotonicNanos();
+    if (timer.lastPreVoteAt == now) {
       return;
     }
-    if (timer.undisturbed) {
-      long wait = now - timer.askedAt;
+    if (timer.notResetSincePreVote) {
+      long wait = now - timer.lastPreVoteAt;
       equalWaits = Math.abs(wait - lastWait) <= 4 ? equalWaits + 1 : 0;
       lastWait = wait;
-      PropertyViolationError.unless(
-          equalWaits < EQUAL_MAX, "Election timeouts must be random", wait);
+      PropertyViolationError.throwUnless(
+          equalWaits < EQUAL_WAITS_MAX, "Election timeouts must be random", wait);
     }
-    timer.since = now;
-    timer.askedAt = now;
-    timer.undisturbed = true;
+    timer.startedAt = now;
+    timer.lastPreVoteAt = now;
+    timer.notResetSincePreVote = true;
   }
 
   void onStep(ObservedServer server, RaftCore.Status before, Event event, RaftCore.Status after) {
@@ -70,20 +70,21 @@ final class ElectionTimeoutChecker {
         before.role() != after.role()
             || (after.role() == Role.CANDIDATE && after.term() != before.term());
     if (campaigned
-        || isOfLeader(event, after)
+        || isFromLeader(event, after)
         || after.role() == Role.LEADER
         || !mayCampaign(server, after)) {
-      restart(server);
+      resetTimer(server);
     }
     Timer timer = timers.computeIfAbsent(server.id(), id -> new Timer());
-    PropertyViolationError.unless(
-        server.monotonic() - timer.since <= LivenessChecker.TIMEOUT_MAX + ROOM,
+    PropertyViolationError.throwUnless(
+        server.monotonicNanos() - timer.startedAt
+            <= LivenessChecker.ELECTION_TIMEOUT_MAX + SLACK_NANOS,
         "A server without a leader must start an election in time",
         after,
-        server.monotonic() - timer.since);
+        server.monotonicNanos() - timer.startedAt);
   }
 
-  private static boolean isOfLeader(Event event, RaftCore.Status after) {
+  private static boolean isFromLeader(Event event, RaftCore.Status after) {
     return event instanceof Event.Received received
         && (received.message() instanceof Message.AppendRequest
             || received.message() instanceof Message.InstallRequest)
@@ -92,7 +93,7 @@ final class ElectionTimeoutChecker {
 
   private static boolean mayCampaign(ObservedServer server, RaftCore.Status status) {
     return status.membership().voters().contains(server.id())
-        && MembershipChecker.fits(status.membership(), server.incarnation())
-        && !server.isHarmed();
+        && MembershipChecker.matchesIncarnation(status.membership(), server.incarnation())
+        && !server.hasLostEntries();
   }
 }

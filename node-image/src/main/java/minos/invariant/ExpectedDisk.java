@@ -29,7 +29,7 @@ public final class ExpectedDisk implements PersistentState {
   /** The highest index in a damaged snapshot, which held only committed entries. */
   private long lostUpTo;
 
-  private Optional<SnapshotMetadata> mark = Optional.empty();
+  private Optional<SnapshotMetadata> snapshotMetadata = Optional.empty();
   private TermAndVote ballot = TermAndVote.NONE;
 
   /**
@@ -41,14 +41,14 @@ public final class ExpectedDisk implements PersistentState {
   }
 
   /** Records that the disk has reported all writes up to this number as durable. */
-  public void fsynced(long number) {
+  public void onFsynced(long number) {
     while (!pending.isEmpty()
         && !(pending.getFirst() instanceof Effect.Write write && write.number() > number)) {
-      arrive(pending.removeFirst());
+      applyDurable(pending.removeFirst());
     }
   }
 
-  private void arrive(Effect change) {
+  private void applyDurable(Effect change) {
     if (change instanceof Effect.Write write) {
       write.ballot().ifPresent(next -> ballot = next);
       write.truncateFrom().ifPresent(from -> log.removeIf(id -> id.index() >= from));
@@ -63,9 +63,9 @@ public final class ExpectedDisk implements PersistentState {
   }
 
   /** Records that a snapshot was reported as durable. */
-  public void keeps(SnapshotMetadata newest) {
+  public void onSnapshotDurable(SnapshotMetadata newest) {
     if (newest.index() > snapshotIndex()) {
-      mark = Optional.of(newest);
+      snapshotMetadata = Optional.of(newest);
     }
   }
 
@@ -73,10 +73,10 @@ public final class ExpectedDisk implements PersistentState {
    * Checks the content of the disk with which the server restarts. Everything that was durable must
    * be there, unless the disk reports damage.
    *
-   * @param harmed whether a fault changed the files while the server was down
+   * @param filesDamaged whether a fault changed the files while the server was down
    */
-  public void found(RecoveredState contents, boolean harmed) {
-    if (harmed || contents.damagedIn() != 0) {
+  public void onRecovered(RecoveredState contents, boolean filesDamaged) {
+    if (filesDamaged || contents.damagedIn() != 0) {
       lost.addAll(log);
       lostUpTo = Math.max(lostUpTo, snapshotIndex());
     } else {
@@ -85,30 +85,30 @@ public final class ExpectedDisk implements PersistentState {
     }
     pending.clear();
     ballot = contents.ballot();
-    mark = contents.snapshot();
+    snapshotMetadata = contents.snapshot();
     log.clear();
     contents.log().forEach(entry -> log.add(entry.id()));
   }
 
-  private void assertBallot(TermAndVote found) {
+  private void assertBallot(TermAndVote recovered) {
     boolean kept =
-        found.term() > ballot.term()
-            || (found.term() == ballot.term()
-                && (ballot.votedFor().isEmpty() || found.votedFor().equals(ballot.votedFor())));
-    PropertyViolationError.unless(
-        kept, "Fsynced data must survive a restart", "voted", ballot, "and finds", found);
+        recovered.term() > ballot.term()
+            || (recovered.term() == ballot.term()
+                && (ballot.votedFor().isEmpty() || recovered.votedFor().equals(ballot.votedFor())));
+    PropertyViolationError.throwUnless(
+        kept, "Fsynced data must survive a restart", "voted", ballot, "and finds", recovered);
   }
 
   private void assertLog(RecoveredState contents) {
-    long cut = firstCut();
+    long truncatedFrom = lowestPendingTruncation();
     long first = contents.log().isEmpty() ? Long.MAX_VALUE : contents.log().getFirst().index();
     long snapshot = contents.snapshot().map(SnapshotMetadata::index).orElse(0L);
     for (EntryId id : log) {
       long at = id.index() - first;
-      boolean here =
+      boolean isInLog =
           at >= 0 && at < contents.log().size() && contents.log().get((int) at).id().equals(id);
-      PropertyViolationError.unless(
-          here || id.index() <= snapshot || id.index() >= cut,
+      PropertyViolationError.throwUnless(
+          isInLog || id.index() <= snapshot || id.index() >= truncatedFrom,
           "Fsynced data must survive a restart",
           id,
           "is missing; the log ends with",
@@ -117,16 +117,16 @@ public final class ExpectedDisk implements PersistentState {
   }
 
   /** The lowest index that a pending change may have truncated. */
-  private long firstCut() {
-    long cut = Long.MAX_VALUE;
+  private long lowestPendingTruncation() {
+    long truncatedFrom = Long.MAX_VALUE;
     for (Effect change : pending) {
       if (change instanceof Effect.Write write) {
-        cut = Math.min(cut, write.truncateFrom().orElse(cut));
+        truncatedFrom = Math.min(truncatedFrom, write.truncateFrom().orElse(truncatedFrom));
       } else if (change instanceof Effect.ResetLog) {
-        cut = 0;
+        truncatedFrom = 0;
       }
     }
-    return cut;
+    return truncatedFrom;
   }
 
   @Override
@@ -140,8 +140,8 @@ public final class ExpectedDisk implements PersistentState {
   }
 
   @Override
-  public Optional<SnapshotMetadata> mark() {
-    return mark;
+  public Optional<SnapshotMetadata> snapshotMetadata() {
+    return snapshotMetadata;
   }
 
   @Override

@@ -9,24 +9,24 @@ import minos.raft.NodeId;
 final class LastContact {
   private record Link(NodeId from, NodeId to) {}
 
-  private final Map<Link, Long> heard = new HashMap<>();
+  private final Map<Link, Long> lastReceivedAt = new HashMap<>();
 
-  /** Forgets what a server has heard: its monotonic clock has begun anew. */
+  /** Forgets a server's contacts, because its monotonic clock has restarted. */
   void onStart(ObservedServer server) {
-    heard.keySet().removeIf(link -> link.to().equals(server.id()));
+    lastReceivedAt.keySet().removeIf(link -> link.to().equals(server.id()));
   }
 
-  void onHeard(ObservedServer server, NodeId from) {
-    heard.put(new Link(from, server.id()), server.monotonic());
+  void onReceived(ObservedServer server, NodeId from) {
+    lastReceivedAt.put(new Link(from, server.id()), server.monotonicNanos());
   }
 
   /** Whether a server has heard from a majority within this time, itself included. */
-  boolean isHeardByMajority(ObservedServer server, Membership membership, long window) {
-    long now = server.monotonic();
-    return MembershipChecker.decide(
+  boolean hasHeardFromMajority(ObservedServer server, Membership membership, long window) {
+    long now = server.monotonicNanos();
+    return MembershipChecker.hasQuorum(
         membership,
         voter -> {
-          Long at = heard.get(new Link(voter, server.id()));
+          Long at = lastReceivedAt.get(new Link(voter, server.id()));
           return voter.equals(server.id()) || (at != null && now - at <= window);
         });
   }

@@ -18,66 +18,69 @@ import minos.raft.Role;
  * acknowledged, accept commands, and serve reads only after a majority has confirmed them.
  */
 public final class LeaderChecker {
-  private static final long SILENCE_MAX = Duration.ofMillis(150).toNanos();
+  private static final long HEARTBEAT_GAP_MAX_NANOS = Duration.ofMillis(150).toNanos();
 
   /**
    * The maximum duration of a leadership transfer: the shortest election timeout, and the time
    * until the next heartbeat.
    */
-  private static final long TRANSFER_MAX =
-      LivenessChecker.TIMEOUT_MIN + Duration.ofMillis(100).toNanos();
+  private static final long TRANSFER_MAX_NANOS =
+      LivenessChecker.ELECTION_TIMEOUT_MIN + Duration.ofMillis(100).toNanos();
 
   /** One leadership; times are by the leader's monotonic clock. */
   private static final class Leadership {
     private final long term;
     private final long since;
-    private final Map<Long, Long> roundSent = new HashMap<>();
-    private final Map<NodeId, Long> confirmed = new HashMap<>();
-    private final Map<NodeId, Long> acknowledged = new HashMap<>();
+    private final Map<Long, Long> roundSentAt = new HashMap<>();
+    private final Map<NodeId, Long> confirmedRoundSentAt = new HashMap<>();
+    private final Map<NodeId, Long> matchIndex = new HashMap<>();
     private Membership membership;
-    private long changedAt;
-    private long spokeAt;
-    private long handsOverUntil;
-    private boolean asksToCampaign;
+    private long membershipChangedAt;
+    private long lastHeartbeatAt;
+    private long transferDeadline;
+    private boolean sentTimeoutNow;
 
     Leadership(RaftCore.Status leader, long now) {
       this.term = leader.term();
       this.since = now;
-      this.spokeAt = now;
-      this.changedAt = now;
-      this.handsOverUntil = now;
+      this.lastHeartbeatAt = now;
+      this.membershipChangedAt = now;
+      this.transferDeadline = now;
       this.membership = leader.membership();
     }
   }
 
-  private record Question(NodeId leader, NodeId asker, long id) {}
+  private record ReadIndexKey(NodeId leader, NodeId requester, long id) {}
 
-  private final SafetyChecker oracle;
+  private final SafetyChecker safetyChecker;
   private final TimingAssumptions timing;
-  private final LastContact hearing;
+  private final LastContact lastContact;
   private final Map<NodeId, Leadership> leaderships = new HashMap<>();
-  private final Map<Question, Long> questions = new HashMap<>();
+  private final Map<ReadIndexKey, Long> readIndexRequestedAt = new HashMap<>();
 
-  public LeaderChecker(SafetyChecker oracle, TimingAssumptions timing, LastContact hearing) {
-    this.oracle = oracle;
+  public LeaderChecker(
+      SafetyChecker safetyChecker, TimingAssumptions timing, LastContact lastContact) {
+    this.safetyChecker = safetyChecker;
     this.timing = timing;
-    this.hearing = hearing;
+    this.lastContact = lastContact;
   }
 
-  /** Forgets what happened before a restart: the server's monotonic clock has begun anew. */
+  /**
+   * Forgets what happened before a restart, because the server's monotonic clock has been reset.
+   */
   void onStart(ObservedServer server) {
     leaderships.remove(server.id());
-    questions.keySet().removeIf(question -> question.leader().equals(server.id()));
+    readIndexRequestedAt.keySet().removeIf(key -> key.leader().equals(server.id()));
   }
 
   private Optional<Leadership> leadershipOf(ObservedServer server) {
-    RaftCore.Status status = server.believes();
+    RaftCore.Status status = server.raftStatus();
     if (status.role() != Role.LEADER) {
       return Optional.empty();
     }
     Leadership known = leaderships.get(server.id());
     if (known == null || known.term != status.term()) {
-      known = new Leadership(status, server.monotonic());
+      known = new Leadership(status, server.monotonicNanos());
       leaderships.put(server.id(), known);
     }
     return Optional.of(known);
@@ -89,31 +92,32 @@ public final class LeaderChecker {
         .filter(leadership -> leadership.term == message.term())
         .ifPresent(leadership -> {
           if (message instanceof Message.AppendRequest append) {
-            onSpoke(from, leadership, append.round());
+            onHeartbeatSent(from, leadership, append.round());
           } else if (message instanceof Message.InstallRequest install) {
-            onSpoke(from, leadership, install.round());
+            onHeartbeatSent(from, leadership, install.round());
           } else if (message instanceof Message.TimeoutNow) {
-            leadership.asksToCampaign = true;
+            leadership.sentTimeoutNow = true;
           }
         });
   }
 
-  private static void onSpoke(ObservedServer leader, Leadership leadership, long round) {
-    leadership.spokeAt = leader.monotonic();
-    leadership.roundSent.putIfAbsent(round, leader.monotonic());
+  private static void onHeartbeatSent(ObservedServer leader, Leadership leadership, long round) {
+    leadership.lastHeartbeatAt = leader.monotonicNanos();
+    leadership.roundSentAt.putIfAbsent(round, leader.monotonicNanos());
   }
 
-  public void onTransferAsked(ObservedServer server) {
+  public void onTransferRequested(ObservedServer server) {
     leadershipOf(server)
-        .ifPresent(leadership -> leadership.handsOverUntil = server.monotonic() + TRANSFER_MAX);
+        .ifPresent(leadership ->
+            leadership.transferDeadline = server.monotonicNanos() + TRANSFER_MAX_NANOS);
   }
 
   /** Checks that a leader which has rejected a command was transferring its leadership. */
-  public void onNotTaken(ObservedServer server) {
+  public void onCommandRejected(ObservedServer server) {
     leadershipOf(server)
         .ifPresent(leadership ->
-            PropertyViolationError.unless(
-                server.monotonic() <= leadership.handsOverUntil,
+            PropertyViolationError.throwUnless(
+                server.monotonicNanos() <= leadership.transferDeadline,
                 "A leader must accept commands",
                 server.id()));
   }
@@ -121,8 +125,8 @@ public final class LeaderChecker {
   /** Records a read request of another server, or an answer that may confirm reads. */
   public void onArrived(ObservedServer server, Event.Received received) {
     if (received.message() instanceof Message.ReadIndexRequest request) {
-      questions.putIfAbsent(
-          new Question(server.id(), received.from(), request.id()), server.monotonic());
+      readIndexRequestedAt.putIfAbsent(
+          new ReadIndexKey(server.id(), received.from(), request.id()), server.monotonicNanos());
     } else if (received.message() instanceof Message.AppendReply reply) {
       onAnswer(server, received, reply.round());
     } else if (received.message() instanceof Message.InstallReply reply) {
@@ -142,7 +146,7 @@ public final class LeaderChecker {
     if (!reply.matched()) { // the follower may have lost entries
       leadershipOf(server)
           .ifPresent(leadership ->
-              leadership.acknowledged.computeIfPresent(
+              leadership.matchIndex.computeIfPresent(
                   received.from(), (id, index) -> Math.min(index, reply.index())));
     } else {
       leadershipOf(server)
@@ -159,21 +163,21 @@ public final class LeaderChecker {
     ServerIncarnation sender = new ServerIncarnation(received.from(), received.incarnation());
     leadershipOf(leader)
         .filter(leadership -> leadership.term == received.message().term())
-        .filter(leadership -> MembershipChecker.fits(leadership.membership, sender))
+        .filter(leadership -> MembershipChecker.matchesIncarnation(leadership.membership, sender))
         .ifPresent(leadership -> {
-          Long sent = leadership.roundSent.get(round);
+          Long sent = leadership.roundSentAt.get(round);
           if (sent != null) {
-            leadership.confirmed.merge(received.from(), sent, Math::max);
+            leadership.confirmedRoundSentAt.merge(received.from(), sent, Math::max);
           }
         });
   }
 
   private static void onAcknowledged(
       ObservedServer leader, Leadership leadership, Event.Received received, long index) {
-    Membership now = leader.believes().membership();
-    if (now.members().containsKey(received.from())
-        && now.incarnationOf(received.from()) == received.incarnation()) {
-      leadership.acknowledged.merge(received.from(), index, Math::max);
+    Membership membership = leader.raftStatus().membership();
+    if (membership.members().containsKey(received.from())
+        && membership.incarnationOf(received.from()) == received.incarnation()) {
+      leadership.matchIndex.merge(received.from(), index, Math::max);
     }
   }
 
@@ -183,78 +187,79 @@ public final class LeaderChecker {
    */
   private void assertCommitted(
       ObservedServer leader, Leadership leadership, RaftCore.Status after) {
-    long reached = Long.MAX_VALUE;
-    for (SortedSet<NodeId> voters : MembershipChecker.of(after.membership())) {
-      long[] held =
+    long quorumIndex = Long.MAX_VALUE;
+    for (SortedSet<NodeId> voters : MembershipChecker.voterGroups(after.membership())) {
+      long[] voterIndexes =
           voters.stream()
               .mapToLong(voter ->
                   voter.equals(leader.id())
                       ? Math.min(after.log().lastIndex(), leader.disk().lastIndex())
-                      : leadership.acknowledged.getOrDefault(voter, 0L))
+                      : leadership.matchIndex.getOrDefault(voter, 0L))
               .sorted()
               .toArray();
-      reached = Math.min(reached, held[(held.length - 1) / 2]);
+      quorumIndex = Math.min(quorumIndex, voterIndexes[(voterIndexes.length - 1) / 2]);
     }
-    Optional<EntryId> entry = oracle.idAt(leader.id(), reached);
-    boolean due =
+    Optional<EntryId> entry = safetyChecker.idAt(leader.id(), quorumIndex);
+    boolean mustCommit =
         entry.filter(id -> id.term() == leadership.term && leader.disk().holds(id)).isPresent();
-    PropertyViolationError.unless(
-        !due || after.commitIndex() >= reached,
+    PropertyViolationError.throwUnless(
+        !mustCommit || after.commitIndex() >= quorumIndex,
         "A leader must commit what a majority holds",
-        reached,
+        quorumIndex,
         after,
-        leadership.acknowledged);
+        leadership.matchIndex);
   }
 
   /** Checks that a majority has confirmed the leader for a read that was requested at this time. */
-  public void onServed(ObservedServer server, long askedAt) {
-    leadershipOf(server).ifPresent(leadership -> assertConfirmed(server, leadership, askedAt));
+  public void onReadServed(ObservedServer server, long requestedAt) {
+    leadershipOf(server).ifPresent(leadership -> assertConfirmed(server, leadership, requestedAt));
   }
 
   /** Checks a read index that a leader has sent to another server. */
-  public void onReadIndexGiven(ObservedServer server, NodeId asker, long id) {
-    Long askedAt = questions.get(new Question(server.id(), asker, id));
-    if (askedAt != null) {
-      onServed(server, askedAt);
+  public void onReadIndexGiven(ObservedServer server, NodeId requester, long id) {
+    Long requestedAt = readIndexRequestedAt.get(new ReadIndexKey(server.id(), requester, id));
+    if (requestedAt != null) {
+      onReadServed(server, requestedAt);
     }
   }
 
-  private void assertConfirmed(ObservedServer server, Leadership leadership, long askedAt) {
-    long now = server.monotonic();
-    if (now - leadership.changedAt < LivenessChecker.TIMEOUT_MAX) {
+  private void assertConfirmed(ObservedServer server, Leadership leadership, long requestedAt) {
+    long now = server.monotonicNanos();
+    if (now - leadership.membershipChangedAt < LivenessChecker.ELECTION_TIMEOUT_MAX) {
       return; // a lease may still rely on the old majority
     }
-    boolean leased = timing.leases() && !leadership.asksToCampaign;
-    long leasedSince = now - (long) (LivenessChecker.TIMEOUT_MIN / (1 + timing.drift()));
-    long needed = leased ? Math.min(askedAt, leasedSince) : askedAt;
+    boolean leased = timing.leases() && !leadership.sentTimeoutNow;
+    long leasedSince = now - (long) (LivenessChecker.ELECTION_TIMEOUT_MIN / (1 + timing.drift()));
+    long minConfirmedAt = leased ? Math.min(requestedAt, leasedSince) : requestedAt;
     Membership membership = server.membership();
-    PropertyViolationError.unless(
-        MembershipChecker.decide(
+    PropertyViolationError.throwUnless(
+        MembershipChecker.hasQuorum(
             membership,
             voter ->
                 voter.equals(server.id())
-                    || leadership.confirmed.getOrDefault(voter, Long.MIN_VALUE) >= needed),
+                    || leadership.confirmedRoundSentAt.getOrDefault(voter, Long.MIN_VALUE)
+                        >= minConfirmedAt),
         "A majority must confirm the leader before it serves reads",
         server.id(),
-        leadership.confirmed,
-        needed);
+        leadership.confirmedRoundSentAt,
+        minConfirmedAt);
   }
 
   public void onStep(ObservedServer server, RaftCore.Status before, RaftCore.Status after) {
     leadershipOf(server)
         .ifPresent(leadership -> {
           if (before.term() == after.term() && after.commitIndex() > before.commitIndex()) {
-            assertOfItsTerm(server, leadership, after);
+            assertCommitsOwnTerm(server, leadership, after);
           }
-          onLeadership(server, leadership, after);
+          checkQuorumAndHeartbeats(server, leadership, after);
         });
   }
 
   /** Checks that a leader advances its commit index only to entries of its own term (§5.4.2). */
-  private void assertOfItsTerm(
+  private void assertCommitsOwnTerm(
       ObservedServer leader, Leadership leadership, RaftCore.Status after) {
-    PropertyViolationError.unless(
-        oracle
+    PropertyViolationError.throwUnless(
+        safetyChecker
             .idAt(leader.id(), after.commitIndex())
             .filter(id -> id.term() != leadership.term)
             .isEmpty(),
@@ -262,21 +267,24 @@ public final class LeaderChecker {
         after);
   }
 
-  private void onLeadership(ObservedServer server, Leadership leadership, RaftCore.Status leader) {
-    long now = server.monotonic();
+  private void checkQuorumAndHeartbeats(
+      ObservedServer server, Leadership leadership, RaftCore.Status leader) {
+    long now = server.monotonicNanos();
     if (!leadership.membership.equals(leader.membership())) {
       leadership.membership = leader.membership();
-      leadership.changedAt = now;
-      leadership.acknowledged.keySet().retainAll(leadership.membership.all());
+      leadership.membershipChangedAt = now;
+      leadership.matchIndex.keySet().retainAll(leadership.membership.all());
     }
-    PropertyViolationError.unless(
-        now - Math.max(leadership.since, leadership.changedAt) <= 2 * LivenessChecker.TIMEOUT_MAX
-            || hearing.isHeardByMajority(
-                server, leadership.membership, 2 * LivenessChecker.TIMEOUT_MAX),
+    PropertyViolationError.throwUnless(
+        now - Math.max(leadership.since, leadership.membershipChangedAt)
+                <= 2 * LivenessChecker.ELECTION_TIMEOUT_MAX
+            || lastContact.hasHeardFromMajority(
+                server, leadership.membership, 2 * LivenessChecker.ELECTION_TIMEOUT_MAX),
         "A leader without a majority must step down",
         leader);
-    PropertyViolationError.unless(
-        leadership.membership.all().size() == 1 || now - leadership.spokeAt <= SILENCE_MAX,
+    PropertyViolationError.throwUnless(
+        leadership.membership.all().size() == 1
+            || now - leadership.lastHeartbeatAt <= HEARTBEAT_GAP_MAX_NANOS,
         "Heartbeats",
         leader);
   }

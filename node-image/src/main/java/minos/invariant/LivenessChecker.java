@@ -13,31 +13,31 @@ import minos.raft.Role;
 
 /**
  * Checks that servers act in time, so that the cluster makes progress: for example that they start
- * elections and answer requests. This class checks elections, {@link LeaderChecker} leaders, and
- * {@link ElectionTimeoutChecker} timeouts. The limits are those of a correct server with some
- * tolerance, by the server's own monotonic clock.
+ * elections and answer requests. This class checks elections, {@link LeaderChecker} checks leaders,
+ * and {@link ElectionTimeoutChecker} checks timeouts. Each limit is what a correct server needs
+ * plus some tolerance, measured on the server's own monotonic clock.
  */
 public final class LivenessChecker {
-  static final long TIMEOUT_MIN = Duration.ofMillis(300).toNanos();
-  static final long TIMEOUT_MAX = 2 * TIMEOUT_MIN;
+  static final long ELECTION_TIMEOUT_MIN = Duration.ofMillis(300).toNanos();
+  static final long ELECTION_TIMEOUT_MAX = 2 * ELECTION_TIMEOUT_MIN;
 
   /** A server accepts at least this many pending requests. */
-  private static final int QUESTIONS_MIN = 1_000;
+  private static final int PENDING_REQUESTS_MIN = 1_000;
 
-  private final SafetyChecker oracle;
+  private final SafetyChecker safetyChecker;
   private final LeaderChecker leaderChecker;
   private final ElectionTimeoutChecker timers = new ElectionTimeoutChecker();
-  private final LastContact hearing = new LastContact();
-  private final Map<NodeId, Long> followed = new HashMap<>();
-  private final Set<NodeId> exempt = new HashSet<>();
+  private final LastContact lastContact = new LastContact();
+  private final Map<NodeId, Long> lastHeardLeaderAt = new HashMap<>();
+  private final Set<NodeId> usedPauseGrace = new HashSet<>();
 
   /** The maximum duration of a Pre-Vote, including the longest possible pause of the server. */
-  private final long inquiryMax;
+  private final long preVoteMaxNanos;
 
-  public LivenessChecker(SafetyChecker oracle, TimingAssumptions timing) {
-    this.inquiryMax = TIMEOUT_MAX + timing.pauseNanos();
-    this.oracle = oracle;
-    this.leaderChecker = new LeaderChecker(oracle, timing, hearing);
+  public LivenessChecker(SafetyChecker safetyChecker, TimingAssumptions timing) {
+    this.preVoteMaxNanos = ELECTION_TIMEOUT_MAX + timing.pauseNanos();
+    this.safetyChecker = safetyChecker;
+    this.leaderChecker = new LeaderChecker(safetyChecker, timing, lastContact);
   }
 
   public LeaderChecker leaderChecker() {
@@ -45,18 +45,18 @@ public final class LivenessChecker {
   }
 
   public void onStart(ObservedServer server) {
-    followed.remove(server.id());
-    timers.restart(server);
+    lastHeardLeaderAt.remove(server.id());
+    timers.resetTimer(server);
     leaderChecker.onStart(server);
-    hearing.onStart(server);
+    lastContact.onStart(server);
   }
 
   /** Called when a server has produced a message, which may still wait for the disk. */
-  public void onSaid(ObservedServer from, Message message) {
-    timers.onSaid(from, message);
+  public void onMessageProduced(ObservedServer from, Message message) {
+    timers.onMessageProduced(from, message);
     if (message instanceof Message.PreVoteRequest) {
-      RaftCore.Status status = from.believes();
-      PropertyViolationError.unless(
+      RaftCore.Status status = from.raftStatus();
+      PropertyViolationError.throwUnless(
           !status.membership().learners().contains(from.id()),
           "Learners must not start elections",
           status);
@@ -64,24 +64,24 @@ public final class LivenessChecker {
   }
 
   /** Called when a server has rejected a request because too many are pending. */
-  public void onTurnedAway(int open) {
-    PropertyViolationError.unless(
-        open >= QUESTIONS_MIN,
+  public void onOverloadRejection(int pendingRequests) {
+    PropertyViolationError.throwUnless(
+        pendingRequests >= PENDING_REQUESTS_MIN,
         "A server must serve many clients at a time",
         "rejected a request although the number of pending ones is",
-        open);
+        pendingRequests);
   }
 
   /**
    * Called when a server has rejected a request at once. A member that knows no leader must hold
    * requests instead, or all clients would retry all the time during an election.
    */
-  public void onRefused(RaftCore.Status before, int open) {
-    PropertyViolationError.unless(
+  public void onImmediateRejection(RaftCore.Status before, int pendingRequests) {
+    PropertyViolationError.throwUnless(
         before.role() == Role.LEADER
             || before.leader().isPresent()
             || !before.membership().all().contains(before.self())
-            || open >= QUESTIONS_MIN,
+            || pendingRequests >= PENDING_REQUESTS_MIN,
         "Requests must wait while there is no leader",
         before);
   }
@@ -89,7 +89,7 @@ public final class LivenessChecker {
   /** Called before a server handles an event. */
   public void beforeStep(ObservedServer server, Event event) {
     if (event instanceof Event.Received received) {
-      hearing.onHeard(server, received.from());
+      lastContact.onReceived(server, received.from());
       leaderChecker.onArrived(server, received);
     }
   }
@@ -101,15 +101,15 @@ public final class LivenessChecker {
       onReceived(server, before, received, after);
       leaderChecker.onReceived(server, before, received, after);
     }
-    boolean isAsked =
+    boolean receivedTimeoutNow =
         event instanceof Event.Received received
             && received.message() instanceof Message.TimeoutNow;
-    PropertyViolationError.unless(
+    PropertyViolationError.throwUnless(
         after.term() == before.term()
             || after.role() == Role.FOLLOWER
-            || isAsked
-            || hearing.isHeardByMajority(server, before.membership(), inquiryMax)
-            || hearing.isHeardByMajority(server, after.membership(), inquiryMax),
+            || receivedTimeoutNow
+            || lastContact.hasHeardFromMajority(server, before.membership(), preVoteMaxNanos)
+            || lastContact.hasHeardFromMajority(server, after.membership(), preVoteMaxNanos),
         "A server must win a Pre-Vote before it starts an election",
         after);
     timers.onStep(server, before, event, after);
@@ -117,22 +117,23 @@ public final class LivenessChecker {
   }
 
   /** Called before a paused server continues. */
-  public void onWaking(ObservedServer server) {
-    timers.restart(server);
+  public void beforeResume(ObservedServer server) {
+    timers.resetTimer(server);
   }
 
   /**
-   * Called after a paused server has continued: it knows the new time, but has not received any
-   * message yet. If it was paused for long, it must wait once for messages that its leader has sent
-   * meanwhile. A shorter pause may have used up that one time if its timeout was short, too.
+   * Called after a paused server has resumed: it knows the new time, but has not received any
+   * message yet. After a long pause it must allow one grace period for messages that its leader has
+   * sent meanwhile. A shorter pause may already have used up the grace period if the server's
+   * timeout was short, too.
    */
-  public void onWoken(ObservedServer server, RaftCore.Status before) {
-    Long since = followed.get(server.id());
-    long late = since == null ? 0 : server.monotonic() - since - TIMEOUT_MIN / 2;
-    boolean firstExemption = late >= TIMEOUT_MIN && exempt.add(server.id());
-    if (firstExemption && late >= TIMEOUT_MAX && before.role() == Role.FOLLOWER) {
-      PropertyViolationError.unless(
-          before.leader().equals(server.believes().leader()),
+  public void afterResume(ObservedServer server, RaftCore.Status before) {
+    Long since = lastHeardLeaderAt.get(server.id());
+    long late = since == null ? 0 : server.monotonicNanos() - since - ELECTION_TIMEOUT_MIN / 2;
+    boolean isFirstGrace = late >= ELECTION_TIMEOUT_MIN && usedPauseGrace.add(server.id());
+    if (isFirstGrace && late >= ELECTION_TIMEOUT_MAX && before.role() == Role.FOLLOWER) {
+      PropertyViolationError.throwUnless(
+          before.leader().equals(server.raftStatus().leader()),
           "A paused server must hear its leader before it starts an election",
           before);
     }
@@ -146,18 +147,19 @@ public final class LivenessChecker {
     Message message = received.message();
     boolean member = before.membership().members().containsKey(received.from());
     ServerIncarnation sender = new ServerIncarnation(received.from(), received.incarnation());
-    boolean known = member && MembershipChecker.fits(before.membership(), sender);
+    boolean isKnownIncarnation =
+        member && MembershipChecker.matchesIncarnation(before.membership(), sender);
     if (message instanceof Message.AppendRequest append) {
-      keepsUp(append, after);
-      PropertyViolationError.unless(
+      assertAdoptedTerm(append, after);
+      PropertyViolationError.throwUnless(
           append.term() < after.term() || after.role() == Role.FOLLOWER, "Yields", after);
-      onLeader(server, append, after);
+      onLeaderMessage(server, append, after);
     } else if (message instanceof Message.InstallRequest install) {
-      keepsUp(install, after);
-      onLeader(server, install, after);
+      assertAdoptedTerm(install, after);
+      onLeaderMessage(server, install, after);
     } else if (message instanceof Message.VoteRequest request) {
       boolean handedOver = request.byTransfer() && before.membership().isVoter(received.from());
-      PropertyViolationError.unless(
+      PropertyViolationError.throwUnless(
           after.term() == before.term() || handedOver || !followsKnownLeader(server, before),
           "Loyalty",
           before,
@@ -166,47 +168,48 @@ public final class LivenessChecker {
       // An earlier leader's request that arrives late would depose the current leader.
       boolean campaigns = after.term() > Math.max(before.term(), request.term());
       boolean ofThisTerm = after.term() == request.term() + 1;
-      PropertyViolationError.unless(
-          !campaigns || (ofThisTerm && oracle.hasLed(received.from(), request.term())),
+      PropertyViolationError.throwUnless(
+          !campaigns || (ofThisTerm && safetyChecker.hasLed(received.from(), request.term())),
           "Only the leader of this term may ask a server to start an election",
           received,
           before,
           after);
-    } else if (known && message instanceof Message.Response) {
-      keepsUp(message, after);
+    } else if (isKnownIncarnation && message instanceof Message.Response) {
+      assertAdoptedTerm(message, after);
     }
-    boolean leads =
+    boolean isFromLeader =
         message instanceof Message.AppendRequest || message instanceof Message.InstallRequest;
-    PropertyViolationError.unless(
+    PropertyViolationError.throwUnless(
         member
-            || leads
+            || isFromLeader
             || after.term() == before.term()
             || !followsKnownLeader(server, before)
             || before.leader().filter(received.from()::equals).isPresent()
-            || (message instanceof Message.Response && !oracle.isMembershipCommitted(before)),
+            || (message instanceof Message.Response
+                && !safetyChecker.isMembershipCommitted(before)),
         "A non-member must not depose a leader",
         received,
         before,
         after);
   }
 
-  private void onLeader(ObservedServer server, Message message, RaftCore.Status after) {
+  private void onLeaderMessage(ObservedServer server, Message message, RaftCore.Status after) {
     if (message.term() == after.term()) {
-      followed.put(server.id(), server.monotonic());
-      exempt.remove(server.id());
+      lastHeardLeaderAt.put(server.id(), server.monotonicNanos());
+      usedPauseGrace.remove(server.id());
     }
   }
 
-  private static void keepsUp(Message message, RaftCore.Status after) {
-    PropertyViolationError.unless(
+  private static void assertAdoptedTerm(Message message, RaftCore.Status after) {
+    PropertyViolationError.throwUnless(
         message.term() <= after.term(), "A server must adopt a newer term", message, after);
   }
 
   private boolean followsKnownLeader(ObservedServer server, RaftCore.Status before) {
-    Long since = followed.get(server.id());
+    Long since = lastHeardLeaderAt.get(server.id());
     return before.role() == Role.LEADER
         || (before.leader().isPresent()
             && since != null
-            && server.monotonic() - since < TIMEOUT_MIN);
+            && server.monotonicNanos() - since < ELECTION_TIMEOUT_MIN);
   }
 }

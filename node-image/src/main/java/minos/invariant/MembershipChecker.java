@@ -21,20 +21,20 @@ import minos.raft.NodeId;
  * the incarnation that it belonged to.
  */
 public final class MembershipChecker {
-  private final CommitChecker ledger;
+  private final CommitChecker commitChecker;
   private final Map<ServerIncarnation, PersistentState> disks = new HashMap<>();
-  private final Map<NodeId, PersistentState> current = new HashMap<>();
+  private final Map<NodeId, PersistentState> currentDisks = new HashMap<>();
   private Optional<EntryId> committedIn = Optional.empty();
   private Optional<Membership> committed = Optional.empty();
   private long changes;
 
-  public MembershipChecker(CommitChecker ledger) {
-    this.ledger = ledger;
+  public MembershipChecker(CommitChecker commitChecker) {
+    this.commitChecker = commitChecker;
   }
 
   public void onStart(ServerIncarnation server, PersistentState disk) {
     disks.put(server, disk);
-    current.put(server.id(), disk);
+    currentDisks.put(server.id(), disk);
   }
 
   public static Membership decode(Entry entry) {
@@ -45,22 +45,22 @@ public final class MembershipChecker {
     }
   }
 
-  public static List<SortedSet<NodeId>> of(Membership membership) {
+  public static List<SortedSet<NodeId>> voterGroups(Membership membership) {
     return membership.isJoint()
         ? List.of(membership.voters(), membership.outgoing())
         : List.of(membership.voters());
   }
 
   /** Whether these servers contain a majority of each group of voters. */
-  public static boolean decide(Membership membership, Predicate<NodeId> which) {
-    return decide(membership.voters(), which)
-        && (!membership.isJoint() || decide(membership.outgoing(), which));
+  public static boolean hasQuorum(Membership membership, Predicate<NodeId> isIncluded) {
+    return hasQuorum(membership.voters(), isIncluded)
+        && (!membership.isJoint() || hasQuorum(membership.outgoing(), isIncluded));
   }
 
-  private static boolean decide(SortedSet<NodeId> voters, Predicate<NodeId> which) {
+  private static boolean hasQuorum(SortedSet<NodeId> voters, Predicate<NodeId> isIncluded) {
     int count = 0;
     for (NodeId voter : voters) {
-      count += which.test(voter) ? 1 : 0;
+      count += isIncluded.test(voter) ? 1 : 0;
     }
     return 2 * count > voters.size();
   }
@@ -70,40 +70,40 @@ public final class MembershipChecker {
     changes++;
     Membership before = log.membership();
     Membership after = decode(entry);
-    PropertyViolationError.unless(
+    PropertyViolationError.throwUnless(
         log.membershipIndex() <= commitIndex,
         "Membership changes must not overlap in time",
         before,
         after);
-    boolean begins =
+    boolean entersJoint =
         !before.isJoint() && after.isJoint() && after.outgoing().equals(before.voters());
-    boolean stays =
+    boolean keepsVoters =
         before.voters().equals(after.voters())
             && (before.outgoing().equals(after.outgoing()) || !after.isJoint());
-    PropertyViolationError.unless(
-        begins || stays || before.members().isEmpty(),
+    PropertyViolationError.throwUnless(
+        entersJoint || keepsVoters || before.members().isEmpty(),
         "Old and new majorities must overlap",
         before,
         after);
-    if (begins) {
-      PropertyViolationError.unless(
+    if (entersJoint) {
+      PropertyViolationError.throwUnless(
           log.idAt(commitIndex).filter(id -> id.term() != entry.term()).isEmpty(),
           "A leader must commit an entry of its term before it changes the membership",
           entry.id(),
           "after",
           commitIndex);
-      haveCaughtUp(log, before, after);
+      assertCaughtUp(log, before, after);
     }
   }
 
   /** New voters must hold everything that the log held when they joined as learners. */
-  private void haveCaughtUp(ObservedLog log, Membership before, Membership after) {
+  private void assertCaughtUp(ObservedLog log, Membership before, Membership after) {
     SortedSet<NodeId> joining = new TreeSet<>(after.voters());
     joining.removeAll(before.voters());
     for (NodeId server : joining) {
       long joined = log.joinedAt(server);
-      PropertyViolationError.unless(
-          diskOf(before, server).map(disk -> disk.reachesTo(joined)).orElse(false),
+      PropertyViolationError.throwUnless(
+          diskOf(before, server).map(disk -> disk.coversIndex(joined)).orElse(false),
           "New voters must have caught up",
           server,
           "joined at",
@@ -112,11 +112,11 @@ public final class MembershipChecker {
   }
 
   private Optional<PersistentState> diskOf(Membership membership, NodeId server) {
-    long named = membership.incarnationOf(server);
+    long expectedIncarnation = membership.incarnationOf(server);
     return Optional.ofNullable(
-        named == Member.UNKNOWN
-            ? current.get(server)
-            : disks.get(new ServerIncarnation(server, named)));
+        expectedIncarnation == Member.UNKNOWN
+            ? currentDisks.get(server)
+            : disks.get(new ServerIncarnation(server, expectedIncarnation)));
   }
 
   private boolean holds(Membership membership, NodeId server, EntryId id) {
@@ -128,13 +128,13 @@ public final class MembershipChecker {
    * it.
    */
   public void onCommit(ObservedLog log, Entry entry) {
-    Membership deciding = log.membership();
-    PropertyViolationError.unless(
-        decide(deciding, voter -> holds(deciding, voter, entry.id())),
+    Membership membership = log.membership();
+    PropertyViolationError.throwUnless(
+        hasQuorum(membership, voter -> holds(membership, voter, entry.id())),
         "Committed entries must be durable on a majority",
         entry.id(),
         "under",
-        deciding);
+        membership);
     if (entry.kind() == Entry.Kind.MEMBERSHIP) {
       committed = Optional.of(decode(entry));
       committedIn = Optional.of(entry.id());
@@ -143,12 +143,13 @@ public final class MembershipChecker {
 
   /** Checks that a majority of the current voters holds every committed entry. */
   public void assertAllDurable() {
-    committed.ifPresent(now -> {
-      for (CommitChecker.Committed each : ledger.entries()) {
+    committed.ifPresent(membership -> {
+      for (CommitChecker.Committed each : commitChecker.entries()) {
         boolean kept =
-            of(now).stream()
-                .anyMatch(voters -> decide(voters, voter -> holds(now, voter, each.id())));
-        PropertyViolationError.unless(kept, "Durability", each, "under", now);
+            voterGroups(membership).stream()
+                .anyMatch(
+                    voters -> hasQuorum(voters, voter -> holds(membership, voter, each.id())));
+        PropertyViolationError.throwUnless(kept, "Durability", each, "under", membership);
       }
     });
   }
@@ -167,9 +168,9 @@ public final class MembershipChecker {
    * Whether the membership names this incarnation of the server, or does not know the server's
    * incarnation.
    */
-  public static boolean fits(Membership membership, ServerIncarnation server) {
-    long named = membership.incarnationOf(server.id());
-    return named == Member.UNKNOWN || named == server.number();
+  public static boolean matchesIncarnation(Membership membership, ServerIncarnation server) {
+    long expectedIncarnation = membership.incarnationOf(server.id());
+    return expectedIncarnation == Member.UNKNOWN || expectedIncarnation == server.number();
   }
 
   /** The number of memberships that leaders have appended. */

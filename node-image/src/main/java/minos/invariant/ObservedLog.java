@@ -17,10 +17,10 @@ final class ObservedLog {
    *
    * @param index 0 for the initial one
    */
-  private record Standing(long index, Membership membership) {}
+  private record IndexedMembership(long index, Membership membership) {}
 
   private final List<Entry> entries;
-  private final List<Standing> memberships = new ArrayList<>();
+  private final List<IndexedMembership> memberships = new ArrayList<>();
 
   /** The last entry that was removed from the beginning of the log. */
   private EntryId base;
@@ -32,11 +32,13 @@ final class ObservedLog {
   ObservedLog(RecoveredState durable, Membership initial) {
     EntryId snapshot = durable.snapshot().map(SnapshotMetadata::last).orElse(EntryId.NONE);
     memberships.add(
-        new Standing(
+        new IndexedMembership(
             snapshot.index(),
             durable.snapshot().map(SnapshotMetadata::membership).orElse(initial)));
     entries = new ArrayList<>(durable.log());
-    entries.stream().filter(entry -> entry.index() > snapshot.index()).forEach(this::note);
+    entries.stream()
+        .filter(entry -> entry.index() > snapshot.index())
+        .forEach(this::trackMembership);
     long first = entries.isEmpty() ? snapshot.index() + 1 : entries.getFirst().index();
     if (first == 1) {
       base = EntryId.NONE;
@@ -47,9 +49,9 @@ final class ObservedLog {
     }
   }
 
-  private void note(Entry entry) {
+  private void trackMembership(Entry entry) {
     if (entry.kind() == Entry.Kind.MEMBERSHIP) {
-      memberships.add(new Standing(entry.index(), MembershipChecker.decode(entry)));
+      memberships.add(new IndexedMembership(entry.index(), MembershipChecker.decode(entry)));
     }
   }
 
@@ -71,10 +73,10 @@ final class ObservedLog {
    * comparison is fast.
    */
   boolean isLatest(Membership claimed) {
-    Standing latest = memberships.getLast();
+    IndexedMembership latest = memberships.getLast();
     boolean equal = claimed.equals(latest.membership());
     if (equal) {
-      memberships.set(memberships.size() - 1, new Standing(latest.index(), claimed));
+      memberships.set(memberships.size() - 1, new IndexedMembership(latest.index(), claimed));
     }
     return equal;
   }
@@ -86,22 +88,22 @@ final class ObservedLog {
   /** The index from which on a server has been a member without interruption, as far as known. */
   long joinedAt(NodeId server) {
     long joined = memberships.getLast().index();
-    for (Standing standing : memberships.reversed()) {
-      if (!standing.membership().members().containsKey(server)) {
+    for (IndexedMembership indexed : memberships.reversed()) {
+      if (!indexed.membership().members().containsKey(server)) {
         break;
       }
-      joined = standing.index();
+      joined = indexed.index();
     }
     return joined;
   }
 
   void add(Entry entry) {
     entries.add(entry);
-    note(entry);
+    trackMembership(entry);
   }
 
   void truncateFrom(long index) {
-    PropertyViolationError.unless(
+    PropertyViolationError.throwUnless(
         index > base.index(), "Log", "truncated at", index, "before", base);
     entries.subList((int) (index - base.index()) - 1, entries.size()).clear();
     while (memberships.size() > 1 && memberships.getLast().index() >= index) {
@@ -110,7 +112,7 @@ final class ObservedLog {
   }
 
   void compactTo(EntryId upTo) {
-    PropertyViolationError.unless(
+    PropertyViolationError.throwUnless(
         holds(upTo), "Compaction", "up to", upTo, "which the log does not contain");
     entries.subList(0, (int) (upTo.index() - base.index())).clear();
     base = upTo;
@@ -121,7 +123,7 @@ final class ObservedLog {
     entries.clear();
     base = at;
     memberships.clear();
-    memberships.add(new Standing(at.index(), membership));
+    memberships.add(new IndexedMembership(at.index(), membership));
   }
 
   /** Whether the log contains this entry, or contained it before a snapshot replaced it. */

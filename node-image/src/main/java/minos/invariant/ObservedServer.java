@@ -12,22 +12,22 @@ public interface ObservedServer {
   ServerIncarnation incarnation();
 
   /** What the server currently knows about the cluster; called only while it is running. */
-  RaftCore.Status believes();
+  RaftCore.Status raftStatus();
 
   /** The membership that the server last reported to its driver. */
   Membership membership();
 
   /** The time of the server's monotonic clock, in nanoseconds. */
-  long monotonic();
+  long monotonicNanos();
 
   /** The membership that the server starts with if its disk is empty. */
-  Membership initial();
+  Membership initialMembership();
 
   /**
    * Whether the server has lost acknowledged entries, so that it must not start an election until
    * it has them again.
    */
-  default boolean isHarmed() {
+  default boolean hasLostEntries() {
     return false;
   }
 

@@ -13,18 +13,18 @@ public interface PersistentState {
   long lastIndex();
 
   /** The metadata of the newest complete snapshot. */
-  Optional<SnapshotMetadata> mark();
+  Optional<SnapshotMetadata> snapshotMetadata();
 
   /** Whether the log or the snapshot holds this committed entry. */
   boolean holds(EntryId id);
 
   /** The index of the last entry in the snapshot; 0 if there is no snapshot. */
   default long snapshotIndex() {
-    return mark().map(SnapshotMetadata::index).orElse(0L);
+    return snapshotMetadata().map(SnapshotMetadata::index).orElse(0L);
   }
 
   /** Whether the log or the snapshot reaches this index. */
-  default boolean reachesTo(long index) {
+  default boolean coversIndex(long index) {
     return index <= Math.max(snapshotIndex(), lastIndex());
   }
 }

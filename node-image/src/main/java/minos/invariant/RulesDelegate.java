@@ -22,23 +22,23 @@ import org.objectweb.asm.MethodVisitor;
 import org.objectweb.asm.Type;
 
 /**
- * Writes a class of {@link RaftRules} that takes some answers from one object, and the rest from
- * another. A {@link java.lang.reflect.Proxy} for all rules would make simulations half as long
- * again, since servers ask for them so often.
+ * Generates a class that implements {@link RaftRules} by delegating some rules to one object and
+ * the rest to another. A {@link java.lang.reflect.Proxy} for all rules would make simulations take
+ * 50 % longer, since servers call the rules so often.
  */
 final class RulesDelegate {
   private static final String SELF = "minos/invariant/DelegatedRules";
   private static final String OBJECT = Type.getInternalName(Object.class);
   private static final String RULES = Type.getInternalName(RaftRules.class);
   private static final String RULES_TYPE = Type.getDescriptor(RaftRules.class);
-  private static final String SOME = "some";
-  private static final String REST = "rest";
+  private static final String MATCHING_FIELD = "some";
+  private static final String FALLBACK_FIELD = "rest";
 
   private RulesDelegate() {}
 
   /**
-   * Returns the constructor of such a class. It takes two {@link RaftRules}: the one that answers
-   * the matching rules, and the one for the rest.
+   * Returns the constructor of the generated class. It takes two {@link RaftRules}: the delegate
+   * for the matching rules, and the delegate for the rest.
    */
   static Constructor<?> constructor(Predicate<Method> matching) {
     try {
@@ -54,11 +54,11 @@ final class RulesDelegate {
   private static byte[] classFile(Predicate<Method> matching) {
     ClassWriter file = new ClassWriter(ClassWriter.COMPUTE_MAXS);
     file.visit(V21, ACC_PUBLIC | ACC_FINAL, SELF, null, OBJECT, new String[] {RULES});
-    file.visitField(ACC_FINAL, SOME, RULES_TYPE, null, null);
-    file.visitField(ACC_FINAL, REST, RULES_TYPE, null, null);
+    file.visitField(ACC_FINAL, MATCHING_FIELD, RULES_TYPE, null, null);
+    file.visitField(ACC_FINAL, FALLBACK_FIELD, RULES_TYPE, null, null);
     writeConstructor(file);
     for (Method rule : RaftRules.class.getMethods()) {
-      writeRule(file, rule, matching.test(rule) ? SOME : REST);
+      writeRule(file, rule, matching.test(rule) ? MATCHING_FIELD : FALLBACK_FIELD);
     }
     return file.toByteArray();
   }
@@ -68,8 +68,8 @@ final class RulesDelegate {
     MethodVisitor code = file.visitMethod(ACC_PUBLIC, "<init>", type, null, null);
     code.visitVarInsn(ALOAD, 0);
     code.visitMethodInsn(INVOKESPECIAL, OBJECT, "<init>", "()V", false);
-    writeField(code, SOME, 1);
-    writeField(code, REST, 2);
+    writeField(code, MATCHING_FIELD, 1);
+    writeField(code, FALLBACK_FIELD, 2);
     code.visitInsn(RETURN);
     code.visitMaxs(0, 0);
   }
@@ -80,7 +80,7 @@ final class RulesDelegate {
     code.visitFieldInsn(PUTFIELD, SELF, field, RULES_TYPE);
   }
 
-  /** The rule passes its arguments on, and returns the answer. */
+  /** Writes a method that forwards the rule to the delegate in the given field. */
   private static void writeRule(ClassWriter file, Method rule, String field) {
     String type = Type.getMethodDescriptor(rule);
     MethodVisitor code = file.visitMethod(ACC_PUBLIC, rule.getName(), type, null, null);

@@ -25,88 +25,91 @@ import minos.raft.TermAndVote;
  */
 public final class SafetyChecker {
   /** Content of an entry; equal ids must mean equal entries and equal logs before them. */
-  private record Identity(Entry.Kind kind, Payload payload, long previousTerm) {}
+  private record EntryContent(Entry.Kind kind, Payload payload, long previousTerm) {}
 
   private record Vote(ServerIncarnation voter, long term) {}
 
   private record Candidacy(NodeId candidate, long term) {}
 
-  private final CommitChecker ledger;
-  private final MembershipChecker electorates;
+  private final CommitChecker commitChecker;
+  private final MembershipChecker membershipChecker;
   private final Map<NodeId, ? extends ObservedServer> servers;
   private final Map<Long, ServerIncarnation> leaders = new HashMap<>();
-  private final Map<EntryId, Identity> identities = new HashMap<>();
+  private final Map<EntryId, EntryContent> entryContents = new HashMap<>();
   private final Map<NodeId, ObservedLog> logs = new HashMap<>();
   private final Map<NodeId, TermAndVote> ballots = new HashMap<>();
-  private final Map<NodeId, RaftCore.Status> last = new HashMap<>();
+  private final Map<NodeId, RaftCore.Status> lastStatus = new HashMap<>();
   private final Map<Vote, NodeId> votes = new HashMap<>();
-  private final Map<Vote, EntryId> candidacies = new HashMap<>();
+  private final Map<Vote, EntryId> candidateLastEntries = new HashMap<>();
   private final Map<Candidacy, Set<NodeId>> supporters = new HashMap<>();
 
   /**
+   * Creates a checker for a cluster.
+   *
    * @param servers all servers; filled by the caller before the first step
-   * @param model the expected replies
+   * @param model predicts the expected replies
    */
   public SafetyChecker(Map<NodeId, ? extends ObservedServer> servers, StoreModel model) {
     this.servers = servers;
-    this.ledger = new CommitChecker(model);
-    this.electorates = new MembershipChecker(ledger);
+    this.commitChecker = new CommitChecker(model);
+    this.membershipChecker = new MembershipChecker(commitChecker);
   }
 
-  public CommitChecker ledger() {
-    return ledger;
+  public CommitChecker commitChecker() {
+    return commitChecker;
   }
 
-  public MembershipChecker electorates() {
-    return electorates;
+  public MembershipChecker membershipChecker() {
+    return membershipChecker;
   }
 
   public void onStart(ObservedServer server, RecoveredState durable) {
-    last.remove(server.id());
+    lastStatus.remove(server.id());
     ballots.put(server.id(), durable.ballot());
-    logs.put(server.id(), new ObservedLog(durable, server.initial()));
-    electorates.onStart(server.incarnation(), server.disk());
+    logs.put(server.id(), new ObservedLog(durable, server.initialMembership()));
+    membershipChecker.onStart(server.incarnation(), server.disk());
   }
 
   public void onStep(RaftCore.Status now, PersistentState disk) {
-    PropertyViolationError.unless(
+    PropertyViolationError.throwUnless(
         now.log().firstIndex() - 1 <= now.log().snapshotIndex()
             && now.log().snapshotIndex() <= now.commitIndex()
             && now.commitIndex() <= now.log().lastIndex(),
         "Log indexes must be contiguous",
         now);
-    PropertyViolationError.unless(
+    PropertyViolationError.throwUnless(
         now.log().snapshotIndex() <= disk.snapshotIndex(),
         "Only entries in a durable snapshot may be removed from the log",
         now,
         disk.snapshotIndex());
-    RaftCore.Status before = last.put(now.self(), now);
+    RaftCore.Status before = lastStatus.put(now.self(), now);
     if (before != null) {
-      PropertyViolationError.unless(now.term() >= before.term(), "Monotonic term", before, now);
-      PropertyViolationError.unless(
+      PropertyViolationError.throwUnless(
+          now.term() >= before.term(), "Monotonic term", before, now);
+      PropertyViolationError.throwUnless(
           now.commitIndex() >= before.commitIndex(), "Monotonic commit", before, now);
-      boolean sameTenure =
+      boolean sameLeadership =
           now.role() == Role.LEADER && before.role() == Role.LEADER && now.term() == before.term();
-      PropertyViolationError.unless(
-          !sameTenure || now.log().lastIndex() >= before.log().lastIndex(),
+      PropertyViolationError.throwUnless(
+          !sameLeadership || now.log().lastIndex() >= before.log().lastIndex(),
           "Leader Append-Only",
           now);
     }
   }
 
   /** Called when all effects of a step have been carried out. */
-  public void onPerformed(RaftCore.Status now, long applied) {
-    PropertyViolationError.unless(
-        now.log().snapshotIndex() <= applied && applied <= now.commitIndex(),
+  public void afterEffects(RaftCore.Status status, long applied) {
+    PropertyViolationError.throwUnless(
+        status.log().snapshotIndex() <= applied && applied <= status.commitIndex(),
         "Log indexes must be contiguous",
         "applied",
         applied,
-        now);
-    ObservedLog log = logOf(now.self());
-    PropertyViolationError.unless(
-        log.isLatest(now.membership()),
+        status);
+    ObservedLog log = logOf(status.self());
+    PropertyViolationError.throwUnless(
+        log.isLatest(status.membership()),
         "A server must use the latest membership in its log",
-        now,
+        status,
         log.membership());
   }
 
@@ -116,19 +119,19 @@ public final class SafetyChecker {
     write
         .truncateFrom()
         .ifPresent(from -> {
-          PropertyViolationError.unless(
+          PropertyViolationError.throwUnless(
               server.role() != Role.LEADER, "Leader Append-Only", server, write);
           log.truncateFrom(from);
         });
     for (Entry entry : write.append()) {
-      PropertyViolationError.unless(
+      PropertyViolationError.throwUnless(
           entry.index() == log.lastIndex() + 1, "Log", "entries are missing before", entry);
-      Identity identity = new Identity(entry.kind(), entry.payload(), log.last().term());
-      Identity known = identities.putIfAbsent(entry.id(), identity);
-      PropertyViolationError.unless(
-          known == null || known.equals(identity), "Log Matching", server.self(), entry);
+      EntryContent content = new EntryContent(entry.kind(), entry.payload(), log.last().term());
+      EntryContent known = entryContents.putIfAbsent(entry.id(), content);
+      PropertyViolationError.throwUnless(
+          known == null || known.equals(content), "Log Matching", server.self(), entry);
       if (entry.kind() == Entry.Kind.MEMBERSHIP && server.role() == Role.LEADER) {
-        electorates.onChange(log, server.commitIndex(), entry);
+        membershipChecker.onChange(log, server.commitIndex(), entry);
       }
       log.add(entry);
     }
@@ -155,14 +158,14 @@ public final class SafetyChecker {
   /** Called when a snapshot replaces the whole log of a server. */
   public void onReset(NodeId server, EntryId at) {
     PersistentState disk = server(server).disk();
-    logOf(server).reset(at, disk.mark().orElseThrow().membership());
+    logOf(server).reset(at, disk.snapshotMetadata().orElseThrow().membership());
   }
 
   private void onBallot(NodeId server, TermAndVote ballot) {
     TermAndVote before = ballots.getOrDefault(server, TermAndVote.NONE);
-    PropertyViolationError.unless(
+    PropertyViolationError.throwUnless(
         ballot.term() >= before.term(), "Monotonic term", server, before, ballot);
-    PropertyViolationError.unless(
+    PropertyViolationError.throwUnless(
         ballot.term() > before.term()
             || before.votedFor().isEmpty()
             || before.votedFor().equals(ballot.votedFor()),
@@ -179,16 +182,17 @@ public final class SafetyChecker {
 
   /** "The voter denies its vote if its own log is more up-to-date" (§5.4.1). */
   private void onVote(NodeId voter, NodeId candidate, long term) {
-    EntryId theirs = candidacies.get(new Vote(server(candidate).incarnation(), term));
-    EntryId own = logOf(voter).last();
-    if (theirs != null) {
-      PropertyViolationError.unless(
-          theirs.compareTo(own) >= 0,
+    EntryId candidateLast =
+        candidateLastEntries.get(new Vote(server(candidate).incarnation(), term));
+    EntryId voterLast = logOf(voter).last();
+    if (candidateLast != null) {
+      PropertyViolationError.throwUnless(
+          candidateLast.compareTo(voterLast) >= 0,
           "A voter must reject a candidate whose log is behind",
           voter,
-          own,
+          voterLast,
           candidate,
-          theirs);
+          candidateLast);
     }
   }
 
@@ -198,13 +202,13 @@ public final class SafetyChecker {
 
   public void onLeader(ServerIncarnation leader, long term) {
     ServerIncarnation known = leaders.putIfAbsent(term, leader);
-    PropertyViolationError.unless(
+    PropertyViolationError.throwUnless(
         known == null || known.equals(leader), "Election Safety", term, known, leader);
     ObservedLog log = logOf(leader.id());
     assertElected(leader.id(), term, log.membership());
-    for (CommitChecker.Committed committed : ledger.entries()) {
+    for (CommitChecker.Committed committed : commitChecker.entries()) {
       if (committed.term() < term) {
-        PropertyViolationError.unless(
+        PropertyViolationError.throwUnless(
             log.holds(committed.id()),
             "Leader Completeness",
             "the new leader of term",
@@ -221,8 +225,8 @@ public final class SafetyChecker {
    */
   private void assertElected(NodeId leader, long term, Membership membership) {
     Set<NodeId> voters = supporters.getOrDefault(new Candidacy(leader, term), Set.of());
-    PropertyViolationError.unless(
-        MembershipChecker.decide(
+    PropertyViolationError.throwUnless(
+        MembershipChecker.hasQuorum(
             membership, voter -> voter.equals(leader) || voters.contains(voter)),
         "A majority must vote for a leader in its own term",
         leader,
@@ -241,8 +245,8 @@ public final class SafetyChecker {
   }
 
   public void onCommit(RaftCore.Status server, Entry entry) {
-    if (ledger.add(entry, server.term())) {
-      electorates.onCommit(logOf(server.self()), entry);
+    if (commitChecker.add(entry, server.term())) {
+      membershipChecker.onCommit(logOf(server.self()), entry);
     }
   }
 
@@ -250,37 +254,37 @@ public final class SafetyChecker {
    * Checks a message that has left a server. Its promises hold forever, even if the server crashes.
    */
   public void onMessage(ObservedServer from, NodeId to, Message message) {
-    Vote said = new Vote(from.incarnation(), message.term());
+    Vote senderAndTerm = new Vote(from.incarnation(), message.term());
     if (message instanceof Message.VoteReply reply && reply.granted()) {
       TermAndVote durable = from.disk().ballot();
-      PropertyViolationError.unless(
+      PropertyViolationError.throwUnless(
           durable.term() > reply.term()
               || durable.equals(new TermAndVote(reply.term(), Optional.of(to))),
           "A vote must be durable before it is sent",
-          said,
+          senderAndTerm,
           to,
           durable);
-      NodeId known = votes.putIfAbsent(said, to);
-      PropertyViolationError.unless(
+      NodeId known = votes.putIfAbsent(senderAndTerm, to);
+      PropertyViolationError.throwUnless(
           known == null || known.equals(to),
           "A server must not vote twice in a term",
-          said,
+          senderAndTerm,
           known,
           to);
       supporters
           .computeIfAbsent(new Candidacy(to, reply.term()), candidacy -> new TreeSet<>())
           .add(from.id());
     } else if (message instanceof Message.VoteRequest request) {
-      candidacies.put(said, request.lastEntry());
+      candidateLastEntries.put(senderAndTerm, request.lastEntry());
     } else if (message instanceof Message.AppendReply reply && reply.matched()) {
       // An acknowledgement that waited for an fsync may leave after a leader of a newer term has
       // truncated the entry, if the same fsync covers both. That is safe: the entry was there
       // until the server learned of the newer term, and before that it voted for no candidate
       // without the entry.
-      PropertyViolationError.unless(
-          from.disk().ballot().term() > reply.term() || from.disk().reachesTo(reply.index()),
+      PropertyViolationError.throwUnless(
+          from.disk().ballot().term() > reply.term() || from.disk().coversIndex(reply.index()),
           "Entries must be durable before they are acknowledged",
-          said,
+          senderAndTerm,
           reply);
     }
   }

@@ -15,9 +15,9 @@ public final class StateMachineModel implements StoreModel {
 
   @Override
   public Reply apply(long index, TimestampedCommand command) {
-    machine.passTimeTo(command.timeNanos());
+    machine.advanceTimeTo(command.timeNanos());
     Reply reply = machine.apply(index, command.command());
-    List<Long> ignored = machine.takeExpiredSessions();
+    List<Long> ignored = machine.drainExpiredSessions();
     return reply;
   }
 

@@ -15,7 +15,7 @@ final class ClientSession {
   private final int repliesMax;
   private final SortedMap<Long, Reply> replies = new TreeMap<>();
   private long acknowledged;
-  private long usedNanos;
+  private long lastUsedNanos;
 
   ClientSession(int repliesMax) {
     this.repliesMax = repliesMax;
@@ -33,7 +33,7 @@ final class ClientSession {
    * Whether the change with this number must not be executed: it was executed before, or its client
    * will not retry it.
    */
-  boolean isOver(long sequence) {
+  boolean isFinished(long sequence) {
     return sequence <= acknowledged || replies.containsKey(sequence);
   }
 
@@ -45,7 +45,7 @@ final class ClientSession {
     return Optional.ofNullable(replies.get(sequence));
   }
 
-  void remember(long sequence, Reply reply) {
+  void storeReply(long sequence, Reply reply) {
     if (sequence > acknowledged) {
       replies.put(sequence, reply);
       if (replies.size() > repliesMax) {
@@ -55,23 +55,23 @@ final class ClientSession {
   }
 
   /** Records the time of a request of the client. */
-  void usedAt(long timeNanos) {
-    usedNanos = timeNanos;
+  void touch(long timeNanos) {
+    lastUsedNanos = timeNanos;
   }
 
   /** The time of the client's last request, according to the time stamps in the log. */
-  long usedNanos() {
-    return usedNanos;
+  long lastUsedNanos() {
+    return lastUsedNanos;
   }
 
   void encode(Encoder to) {
-    to.varint(usedNanos).varint(acknowledged).varint(replies.size());
+    to.varint(lastUsedNanos).varint(acknowledged).varint(replies.size());
     replies.forEach((sequence, reply) -> StoreCodecs.REPLY.encode(reply, to.varint(sequence)));
   }
 
   static ClientSession decode(Decoder from, int repliesMax) throws MalformedBytesException {
     ClientSession session = new ClientSession(repliesMax);
-    session.usedNanos = from.varint();
+    session.lastUsedNanos = from.varint();
     session.acknowledged = from.varint();
     int count = from.count();
     for (int i = 0; i < count; i++) {

@@ -11,10 +11,11 @@ import minos.bytes.Encoder;
 import minos.bytes.MalformedBytesException;
 
 /**
- * The sessions of all clients. A session expires after a minute without requests, by the time in
- * the log, so at the same entry on all servers. The number of sessions is limited; a new one
- * replaces the least recently used. Commands of an expired session are answered with {@link
- * Reply.NoSession}. Locks belong to the owners that they name, not to sessions, and remain.
+ * The sessions of all clients. A session expires after a minute without requests. The time comes
+ * from the log, so all servers expire it at the same entry. The number of sessions is limited; a
+ * new session replaces the least recently used. Commands of an expired session are answered with
+ * {@link Reply.NoSession}. Locks belong to named owners, not to sessions, so they outlive a
+ * session.
  */
 final class ClientSessions {
   /**
@@ -33,7 +34,7 @@ final class ClientSessions {
   private long timeNanos;
 
   /**
-   * The ids of expired sessions that {@link #takeExpired} has not returned yet; not part of the
+   * The ids of expired sessions that {@link #drainExpired} has not returned yet; not part of the
    * replicated state.
    */
   private final List<Long> expired = new ArrayList<>();
@@ -45,8 +46,10 @@ final class ClientSessions {
   private final LinkedHashMap<Long, ClientSession> byId = new LinkedHashMap<>(16, 0.75f, true);
 
   /**
-   * @param sessionsMax at least 1
-   * @param repliesMax per session; at least 1
+   * Creates an empty session table.
+   *
+   * @param sessionsMax the maximum number of sessions; at least 1
+   * @param repliesMax the maximum number of replies per session; at least 1
    */
   ClientSessions(int sessionsMax, int repliesMax) {
     this.sessionsMax = sessionsMax;
@@ -58,7 +61,7 @@ final class ClientSessions {
   }
 
   /** Removes and returns the ids of sessions that have expired since the last call. */
-  List<Long> takeExpired() {
+  List<Long> drainExpired() {
     List<Long> taken = List.copyOf(expired);
     expired.clear();
     return taken;
@@ -68,17 +71,17 @@ final class ClientSessions {
    * Advances the time. It never goes back, although an entry may carry an earlier time than those
    * before it.
    */
-  void passTimeTo(long nanos) {
+  void advanceTimeTo(long nanos) {
     timeNanos = Math.max(timeNanos, nanos);
     while (!byId.isEmpty()
-        && timeNanos - byId.firstEntry().getValue().usedNanos() >= EXPIRY_NANOS) {
+        && timeNanos - byId.firstEntry().getValue().lastUsedNanos() >= EXPIRY_NANOS) {
       expired.add(byId.pollFirstEntry().getKey());
     }
   }
 
   ClientSession open(long id) {
     ClientSession session = new ClientSession(repliesMax);
-    session.usedAt(timeNanos);
+    session.touch(timeNanos);
     byId.put(id, session);
     if (byId.size() > sessionsMax) {
       expired.add(byId.pollFirstEntry().getKey());

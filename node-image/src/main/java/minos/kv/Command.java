@@ -18,9 +18,9 @@ public sealed interface Command {
       implements Command {}
 
   /**
-   * A change of one or more objects. Those of registers are here, the others with their kind of
-   * object. If the name belongs to an object of another kind, nothing is done and the reply is
-   * {@link Reply.WrongKind}.
+   * A change of one or more objects. Register changes are declared here, the other changes in the
+   * class of their object. If the name belongs to an object of another kind, nothing is done and
+   * the reply is {@link Reply.WrongKind}.
    */
   sealed interface Change
       permits StoredRegister.Change,

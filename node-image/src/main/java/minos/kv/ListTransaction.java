@@ -27,7 +27,7 @@ public record ListTransaction(List<Step> steps) implements Command.Change {
 
   static Reply execute(ListTransaction transaction, NamedObjects store) {
     for (Step step : transaction.steps) {
-      Optional<Reply> mismatch = store.mismatch(step.name(), ObjectKind.LIST);
+      Optional<Reply> mismatch = store.wrongKindReply(step.name(), ObjectKind.LIST);
       if (mismatch.isPresent()) {
         return mismatch.get();
       }
@@ -38,7 +38,7 @@ public record ListTransaction(List<Step> steps) implements Command.Change {
         case Append(String name, String element) ->
             StoredList.execute(new StoredList.Append(name, element), store);
         case Read(String name) -> {
-          if (StoredList.ask(new StoredList.Read(name), store)
+          if (StoredList.query(new StoredList.Read(name), store)
               instanceof Reply.Values(var elements)) {
             reads.add(elements);
           }

@@ -51,22 +51,22 @@ final class NamedObjects {
     };
   }
 
-  Reply ask(StateQuery query) {
+  Reply query(StateQuery query) {
     return switch (query) {
-      case StateQuery.Get get -> StoredRegister.ask(get, this);
-      case StoredCounter.Read read -> StoredCounter.ask(read, this);
-      case StoredSet.Query set -> StoredSet.ask(set, this);
-      case StoredList.Read read -> StoredList.ask(read, this);
-      case StoredQueue.Query queue -> StoredQueue.ask(queue, this);
-      case StoredLock.Read look -> StoredLock.ask(look, this);
+      case StateQuery.Get get -> StoredRegister.query(get, this);
+      case StoredCounter.Read read -> StoredCounter.query(read, this);
+      case StoredSet.Query set -> StoredSet.query(set, this);
+      case StoredList.Read read -> StoredList.query(read, this);
+      case StoredQueue.Query queue -> StoredQueue.query(queue, this);
+      case StoredLock.Read look -> StoredLock.query(look, this);
     };
   }
 
   /** Applies an operation to the object of this name, and creates it if there is none. */
-  <T extends StoredObject> Reply change(
-      String name, Supplier<T> make, Function<T, Reply> operation) {
-    T fresh = make.get();
-    return on(
+  <T extends StoredObject> Reply withObjectOrCreate(
+      String name, Supplier<T> factory, Function<T, Reply> operation) {
+    T fresh = factory.get();
+    return withObjectOrDefault(
         name,
         fresh,
         object -> {
@@ -78,11 +78,12 @@ final class NamedObjects {
   /**
    * Applies an operation to the object of this name.
    *
-   * @param absent takes its place if there is none, and is discarded
+   * @param absent a stand-in that is used if there is no such object, and then discarded
    */
-  <T extends StoredObject> Reply on(String name, T absent, Function<T, Reply> operation) {
+  <T extends StoredObject> Reply withObjectOrDefault(
+      String name, T absent, Function<T, Reply> operation) {
     StoredObject found = objects.getOrDefault(name, absent);
-    Optional<Reply> mismatch = mismatch(name, absent.kind());
+    Optional<Reply> mismatch = wrongKindReply(name, absent.kind());
     if (mismatch.isPresent()) {
       return mismatch.get();
     }
@@ -95,7 +96,7 @@ final class NamedObjects {
    * Returns an error reply if the object is of another kind; empty if the kind is right or there is
    * no object.
    */
-  Optional<Reply> mismatch(String name, ObjectKind expected) {
+  Optional<Reply> wrongKindReply(String name, ObjectKind expected) {
     return Optional.ofNullable(objects.get(name))
         .map(StoredObject::kind)
         .filter(kind -> kind != expected)

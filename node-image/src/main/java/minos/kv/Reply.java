@@ -59,7 +59,7 @@ public sealed interface Reply {
   /**
    * The owner of a lock, if any.
    *
-   * @param token of the last acquisition; 0 before the first
+   * @param token the fencing token of the last acquisition; 0 before the first
    */
   record Holder(Optional<String> owner, long token) implements Reply {}
 

@@ -17,12 +17,12 @@ public final class SnapshotDecoder {
   private final ClientSessions sessions =
       new ClientSessions(ClientSessions.SESSIONS_MAX, ClientSessions.REPLIES_MAX);
   private final NavigableMap<String, StoredObject> objects = new TreeMap<>();
-  private byte[] waiting = new byte[0];
-  private @Nullable StoredObject latest;
+  private byte[] pendingBytes = new byte[0];
+  private @Nullable StoredObject currentObject;
   private long applied;
-  private long read;
-  private boolean begun;
-  private boolean ended;
+  private long recordsRead;
+  private boolean sawHeader;
+  private boolean sawEnd;
 
   public SnapshotDecoder(RaftRules rules) {
     this.rules = rules;
@@ -34,8 +34,8 @@ public final class SnapshotDecoder {
    * @throws MalformedBytesException if no {@link SnapshotEncoder} has written them
    */
   public void add(byte[] piece) throws MalformedBytesException {
-    byte[] bytes = Arrays.copyOf(waiting, waiting.length + piece.length);
-    System.arraycopy(piece, 0, bytes, waiting.length, piece.length);
+    byte[] bytes = Arrays.copyOf(pendingBytes, pendingBytes.length + piece.length);
+    System.arraycopy(piece, 0, bytes, pendingBytes.length, piece.length);
     int start = 0;
     while (bytes.length - start >= LENGTH_BYTES) {
       int length = ByteBuffer.wrap(bytes).getInt(start);
@@ -46,17 +46,17 @@ public final class SnapshotDecoder {
         break;
       }
       start += LENGTH_BYTES;
-      block(new Decoder(Arrays.copyOfRange(bytes, start, start + length)));
+      decodeBlock(new Decoder(Arrays.copyOfRange(bytes, start, start + length)));
       start += length;
     }
-    waiting = Arrays.copyOfRange(bytes, start, bytes.length);
+    pendingBytes = Arrays.copyOfRange(bytes, start, bytes.length);
   }
 
   /**
    * Reads the format version of a snapshot.
    *
    * @param beginning its first bytes: a length, the tag of a header, and the version
-   * @throws MalformedBytesException if they are no such beginning
+   * @throws MalformedBytesException if the bytes are not the start of a snapshot
    */
   public static long version(byte[] beginning) throws MalformedBytesException {
     int start = Math.min(LENGTH_BYTES, beginning.length);
@@ -67,72 +67,74 @@ public final class SnapshotDecoder {
     return from.varint();
   }
 
-  private void block(Decoder from) throws MalformedBytesException {
+  private void decodeBlock(Decoder from) throws MalformedBytesException {
     while (!from.isAtEnd()) {
       int tag = from.octet();
-      if (ended || begun == (tag == SnapshotEncoder.HEADER)) {
+      if (sawEnd || sawHeader == (tag == SnapshotEncoder.HEADER)) {
         throw from.malformed("records out of order");
       }
       switch (tag) {
-        case SnapshotEncoder.HEADER -> header(from);
+        case SnapshotEncoder.HEADER -> decodeHeader(from);
         case SnapshotEncoder.SESSION -> {
           sessions.restore(from.varint(), from);
-          read++;
+          recordsRead++;
         }
         case SnapshotEncoder.OBJECT -> {
-          String name = from.text();
-          latest = object(name, from);
-          objects.put(name, latest);
-          read++;
+          String name = from.string();
+          currentObject = decodeObject(name, from);
+          objects.put(name, currentObject);
+          recordsRead++;
         }
-        case SnapshotEncoder.ELEMENTS -> more(from);
-        case SnapshotEncoder.END -> end(from);
+        case SnapshotEncoder.ELEMENTS -> decodeMoreElements(from);
+        case SnapshotEncoder.END -> decodeEnd(from);
         default -> throw from.malformed("unknown kind of record: " + tag);
       }
     }
   }
 
-  private void header(Decoder from) throws MalformedBytesException {
+  private void decodeHeader(Decoder from) throws MalformedBytesException {
     long version = from.varint();
     if (version != SnapshotEncoder.VERSION) {
       throw from.malformed(
           "the snapshot has format version " + version + ", expected " + SnapshotEncoder.VERSION);
     }
     applied = from.varint();
-    sessions.passTimeTo(from.varint());
-    begun = true;
+    sessions.advanceTimeTo(from.varint());
+    sawHeader = true;
   }
 
-  private static StoredObject object(String name, Decoder from) throws MalformedBytesException {
+  private static StoredObject decodeObject(String name, Decoder from)
+      throws MalformedBytesException {
     return switch (ObjectKind.decode(from)) {
       case REGISTER -> StoredRegister.decode(from);
       case COUNTER -> StoredCounter.decode(from);
-      case SET -> withRun(new StoredSet(), from);
-      case LIST -> withRun(new StoredList(), from);
-      case QUEUE -> withRun(StoredQueue.decodeHead(name, from), from);
+      case SET -> withElements(new StoredSet(), from);
+      case LIST -> withElements(new StoredList(), from);
+      case QUEUE -> withElements(StoredQueue.decodeHead(name, from), from);
       case LOCK -> StoredLock.decode(from);
     };
   }
 
-  private static StoredObject withRun(StoredCollection object, Decoder from)
+  private static StoredObject withElements(StoredCollection object, Decoder from)
       throws MalformedBytesException {
-    object.takeRun(from);
+    object.decodeElements(from);
     return object;
   }
 
-  private void more(Decoder from) throws MalformedBytesException {
-    if (!(latest instanceof StoredCollection object)) {
+  private void decodeMoreElements(Decoder from) throws MalformedBytesException {
+    if (!(currentObject instanceof StoredCollection object)) {
       throw from.malformed("elements without an object");
     }
-    object.takeRun(from);
+    object.decodeElements(from);
   }
 
-  private void end(Decoder from) throws MalformedBytesException {
+  private void decodeEnd(Decoder from) throws MalformedBytesException {
     long count = from.varint();
-    if (count != read) {
-      throw from.malformed("the snapshot should have " + count + " records, but has " + read);
+    if (count != recordsRead) {
+      throw from.malformed(
+          "the snapshot should have " + count + " records, but has " + recordsRead);
     }
-    ended = true;
+    sawEnd = true;
   }
 
   /**
@@ -141,8 +143,8 @@ public final class SnapshotDecoder {
    * @throws MalformedBytesException if bytes are missing
    */
   public StateMachine machine() throws MalformedBytesException {
-    if (!ended || waiting.length > 0) {
-      throw new MalformedBytesException("the snapshot ends after " + read + " records");
+    if (!sawEnd || pendingBytes.length > 0) {
+      throw new MalformedBytesException("the snapshot ends after " + recordsRead + " records");
     }
     return new StateMachine(rules, new NamedObjects(objects), sessions, applied);
   }

@@ -45,20 +45,20 @@ public final class SnapshotEncoder {
   private final long timeNanos;
   private final NavigableMap<String, StoredObject> objects;
   private final Map<Long, ClientSession> sessions;
-  private final Map<Long, byte[]> sessionsBefore = new HashMap<>();
+  private final Map<Long, byte[]> sessionCopies = new HashMap<>();
 
   /**
    * Copies of the objects that changed before they were written, by name; a value is empty if the
    * object did not exist.
    */
-  private final NavigableMap<String, Optional<Frozen>> objectsBefore = new TreeMap<>();
+  private final NavigableMap<String, Optional<Frozen>> objectCopies = new TreeMap<>();
 
   /** Elements of the current object that are still to be written. */
   private Iterator<String> elements = Collections.emptyIterator();
 
   private Stage stage = Stage.BEGIN;
   private @Nullable String cursor;
-  private long written;
+  private long recordsWritten;
 
   /**
    * A copy of an object, unaffected by later changes of the object.
@@ -70,9 +70,9 @@ public final class SnapshotEncoder {
   private record Frozen(byte[] head, Optional<Iterator<String>> elements) {
     static Frozen of(StoredObject object) {
       Encoder head = new Encoder().octet(object.kind().code());
-      if (object instanceof StoredCollection many) {
-        many.encodeHead(head);
-        return new Frozen(head.toBytes(), Optional.of(many.texts().iterator()));
+      if (object instanceof StoredCollection collection) {
+        collection.encodeHead(head);
+        return new Frozen(head.toBytes(), Optional.of(collection.elements().iterator()));
       }
       object.encode(head);
       return new Frozen(head.toBytes(), Optional.empty());
@@ -95,9 +95,9 @@ public final class SnapshotEncoder {
 
   /** Copies a session if the snapshot still needs it; to be called before the session is used. */
   void beforeUse(long id, ClientSession session) {
-    boolean ahead = (stage == Stage.BEGIN || stage == Stage.SESSIONS) && id <= applied;
-    if (ahead && !sessionsBefore.containsKey(id)) {
-      sessionsBefore.put(id, encode(session));
+    boolean isStillNeeded = (stage == Stage.BEGIN || stage == Stage.SESSIONS) && id <= applied;
+    if (isStillNeeded && !sessionCopies.containsKey(id)) {
+      sessionCopies.put(id, encode(session));
     }
   }
 
@@ -106,30 +106,31 @@ public final class SnapshotEncoder {
    * changed or removed.
    */
   void beforeChange(String name) {
-    boolean behind = stage == Stage.DONE || (cursor != null && name.compareTo(cursor) <= 0);
-    if (!behind && !objectsBefore.containsKey(name)) {
-      objectsBefore.put(name, Optional.ofNullable(objects.get(name)).map(Frozen::of));
+    boolean isAlreadyWritten =
+        stage == Stage.DONE || (cursor != null && name.compareTo(cursor) <= 0);
+    if (!isAlreadyWritten && !objectCopies.containsKey(name)) {
+      objectCopies.put(name, Optional.ofNullable(objects.get(name)).map(Frozen::of));
     }
   }
 
   /**
    * Encodes the next piece; empty after the last one.
    *
-   * @param bytes approximate size
+   * @param targetBytes approximate size
    */
-  public Optional<byte[]> next(int bytes) {
+  public Optional<byte[]> next(int targetBytes) {
     if (stage == Stage.DONE) {
       return Optional.empty();
     }
     Encoder block = new Encoder();
-    while (stage != Stage.DONE && block.size() < bytes) {
+    while (stage != Stage.DONE && block.size() < targetBytes) {
       switch (stage) {
         case BEGIN -> {
           block.octet(HEADER).varint(VERSION).varint(applied).varint(timeNanos);
           stage = Stage.SESSIONS;
         }
-        case SESSIONS -> writeSessions(block, bytes);
-        case OBJECTS -> writeObjects(block, bytes);
+        case SESSIONS -> writeSessions(block, targetBytes);
+        case OBJECTS -> writeObjects(block, targetBytes);
         case DONE -> {}
       }
     }
@@ -139,52 +140,52 @@ public final class SnapshotEncoder {
   }
 
   /** Stops copying objects, because the rest of the snapshot is not needed. */
-  public void end() {
+  public void abort() {
     stage = Stage.DONE;
     sessions.clear();
-    sessionsBefore.clear();
-    objectsBefore.clear();
+    sessionCopies.clear();
+    objectCopies.clear();
     elements = Collections.emptyIterator();
   }
 
-  private void writeSessions(Encoder block, int bytes) {
+  private void writeSessions(Encoder block, int targetBytes) {
     Iterator<Map.Entry<Long, ClientSession>> left = sessions.entrySet().iterator();
-    while (left.hasNext() && block.size() < bytes) {
+    while (left.hasNext() && block.size() < targetBytes) {
       Map.Entry<Long, ClientSession> next = left.next();
-      byte[] before = sessionsBefore.remove(next.getKey());
+      byte[] copy = sessionCopies.remove(next.getKey());
       block.octet(SESSION).varint(next.getKey());
-      block.raw(before == null ? encode(next.getValue()) : before);
-      written++;
+      block.raw(copy == null ? encode(next.getValue()) : copy);
+      recordsWritten++;
       left.remove();
     }
     if (!left.hasNext()) {
       stage = Stage.OBJECTS;
-      sessionsBefore.clear();
+      sessionCopies.clear();
     }
   }
 
-  private void writeObjects(Encoder block, int bytes) {
+  private void writeObjects(Encoder block, int targetBytes) {
     if (elements.hasNext()) {
       block.octet(ELEMENTS);
-      writeRun(block, bytes);
+      writeElements(block, targetBytes);
     }
     Iterator<Map.Entry<String, StoredObject>> live =
         (cursor == null ? objects : objects.tailMap(cursor, false)).entrySet().iterator();
     Map.@Nullable Entry<String, StoredObject> next = live.hasNext() ? live.next() : null;
-    while (block.size() < bytes) {
-      Map.Entry<String, Optional<Frozen>> before = objectsBefore.firstEntry();
-      if (next == null && before == null) {
-        block.octet(END).varint(written);
+    while (block.size() < targetBytes) {
+      Map.Entry<String, Optional<Frozen>> copy = objectCopies.firstEntry();
+      if (next == null && copy == null) {
+        block.octet(END).varint(recordsWritten);
         stage = Stage.DONE;
         return;
       }
-      if (before != null && (next == null || before.getKey().compareTo(next.getKey()) <= 0)) {
-        objectsBefore.remove(before.getKey());
-        cursor = before.getKey();
-        before.getValue().ifPresent(frozen -> writeObject(block, before.getKey(), frozen, bytes));
+      if (copy != null && (next == null || copy.getKey().compareTo(next.getKey()) <= 0)) {
+        objectCopies.remove(copy.getKey());
+        cursor = copy.getKey();
+        copy.getValue().ifPresent(frozen -> writeObject(block, copy.getKey(), frozen, targetBytes));
       } else if (next != null) {
         cursor = next.getKey();
-        writeObject(block, next.getKey(), next.getValue(), bytes);
+        writeObject(block, next.getKey(), next.getValue(), targetBytes);
       }
       if (next != null && next.getKey().equals(cursor)) {
         next = live.hasNext() ? live.next() : null;
@@ -193,30 +194,30 @@ public final class SnapshotEncoder {
   }
 
   /** Writes an object that has not changed since the snapshot began. */
-  private void writeObject(Encoder block, String name, StoredObject object, int bytes) {
+  private void writeObject(Encoder block, String name, StoredObject object, int targetBytes) {
     if (object instanceof StoredCollection) {
-      writeObject(block, name, Frozen.of(object), bytes);
+      writeObject(block, name, Frozen.of(object), targetBytes);
     } else {
-      object.encode(block.octet(OBJECT).text(name).octet(object.kind().code()));
-      written++;
+      object.encode(block.octet(OBJECT).string(name).octet(object.kind().code()));
+      recordsWritten++;
     }
   }
 
-  private void writeObject(Encoder block, String name, Frozen object, int bytes) {
-    block.octet(OBJECT).text(name).raw(object.head());
-    written++;
+  private void writeObject(Encoder block, String name, Frozen object, int targetBytes) {
+    block.octet(OBJECT).string(name).raw(object.head());
+    recordsWritten++;
     if (object.elements().isPresent()) {
       elements = object.elements().get();
-      writeRun(block, bytes);
+      writeElements(block, targetBytes);
     }
   }
 
   /** Writes as many elements as fit. */
-  private void writeRun(Encoder block, int bytes) {
+  private void writeElements(Encoder block, int targetBytes) {
     Encoder run = new Encoder();
     int count = 0;
-    while (elements.hasNext() && block.size() + run.size() < bytes) {
-      run.text(elements.next());
+    while (elements.hasNext() && block.size() + run.size() < targetBytes) {
+      run.string(elements.next());
       count++;
     }
     block.varint(count).raw(run.toBytes());

@@ -23,28 +23,28 @@ final class SortedStringSet implements StringCollection {
     return size;
   }
 
-  boolean contains(String text) {
-    return !leaves.isEmpty() && Arrays.binarySearch(leaves.get(leafFor(text)), text) >= 0;
+  boolean contains(String element) {
+    return !leaves.isEmpty() && Arrays.binarySearch(leaves.get(leafFor(element)), element) >= 0;
   }
 
   @Override
-  public boolean add(String text) {
+  public boolean add(String element) {
     if (leaves.isEmpty()) {
-      leaves.add(new String[] {text});
+      leaves.add(new String[] {element});
       size = 1;
       return true;
     }
-    int at = leafFor(text);
-    String[] leaf = leaves.get(at);
-    int found = Arrays.binarySearch(leaf, text);
+    int leafIndex = leafFor(element);
+    String[] leaf = leaves.get(leafIndex);
+    int found = Arrays.binarySearch(leaf, element);
     if (found >= 0) {
       return false;
     }
-    int place = -found - 1;
+    int position = -found - 1;
     String[] larger = Arrays.copyOf(leaf, leaf.length + 1);
-    larger[place] = text;
-    System.arraycopy(leaf, place, larger, place + 1, leaf.length - place);
-    replace(at, larger, place);
+    larger[position] = element;
+    System.arraycopy(leaf, position, larger, position + 1, leaf.length - position);
+    replace(leafIndex, larger, position);
     size++;
     return true;
   }
@@ -53,30 +53,30 @@ final class SortedStringSet implements StringCollection {
    * Replaces a leaf to which a string was added; splits it if it is too large, in half or before a
    * new last string.
    */
-  private void replace(int at, String[] leaf, int added) {
+  private void replace(int leafIndex, String[] leaf, int added) {
     if (leaf.length <= LEAF_MAX) {
-      leaves.set(at, leaf);
+      leaves.set(leafIndex, leaf);
     } else {
-      int border = added == leaf.length - 1 ? added : leaf.length / 2;
-      leaves.set(at, Arrays.copyOf(leaf, border));
-      leaves.add(at + 1, Arrays.copyOfRange(leaf, border, leaf.length));
+      int splitIndex = added == leaf.length - 1 ? added : leaf.length / 2;
+      leaves.set(leafIndex, Arrays.copyOf(leaf, splitIndex));
+      leaves.add(leafIndex + 1, Arrays.copyOfRange(leaf, splitIndex, leaf.length));
     }
   }
 
   /** Removes a string, and returns whether it was present. */
-  boolean remove(String text) {
-    if (!contains(text)) {
+  boolean remove(String element) {
+    if (!contains(element)) {
       return false;
     }
-    int at = leafFor(text);
-    String[] leaf = leaves.get(at);
+    int leafIndex = leafFor(element);
+    String[] leaf = leaves.get(leafIndex);
     if (leaf.length == 1) {
-      leaves.remove(at);
+      leaves.remove(leafIndex);
     } else {
-      int place = Arrays.binarySearch(leaf, text);
+      int position = Arrays.binarySearch(leaf, element);
       String[] smaller = Arrays.copyOf(leaf, leaf.length - 1);
-      System.arraycopy(leaf, place + 1, smaller, place, smaller.length - place);
-      shrink(at, smaller);
+      System.arraycopy(leaf, position + 1, smaller, position, smaller.length - position);
+      shrink(leafIndex, smaller);
     }
     size--;
     return true;
@@ -86,25 +86,26 @@ final class SortedStringSet implements StringCollection {
    * Replaces a leaf from which a string was removed, and merges it with the next leaf if both are
    * small.
    */
-  private void shrink(int at, String[] leaf) {
-    String[] next = at + 1 < leaves.size() ? leaves.get(at + 1) : new String[LEAF_MAX];
+  private void shrink(int leafIndex, String[] leaf) {
+    String[] next =
+        leafIndex + 1 < leaves.size() ? leaves.get(leafIndex + 1) : new String[LEAF_MAX];
     if (leaf.length + next.length <= LEAF_MAX / 2) {
       String[] joined = Arrays.copyOf(leaf, leaf.length + next.length);
       System.arraycopy(next, 0, joined, leaf.length, next.length);
-      leaves.set(at, joined);
-      leaves.remove(at + 1);
+      leaves.set(leafIndex, joined);
+      leaves.remove(leafIndex + 1);
     } else {
-      leaves.set(at, leaf);
+      leaves.set(leafIndex, leaf);
     }
   }
 
   /** The index of the leaf that contains the string, or to which it would be added. */
-  private int leafFor(String text) {
+  private int leafFor(String element) {
     int low = 0;
     int high = leaves.size() - 1;
     while (low < high) {
       int middle = (low + high + 1) / 2;
-      if (leaves.get(middle)[0].compareTo(text) <= 0) {
+      if (leaves.get(middle)[0].compareTo(element) <= 0) {
         low = middle;
       } else {
         high = middle - 1;

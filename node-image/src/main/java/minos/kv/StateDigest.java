@@ -16,7 +16,7 @@ final class StateDigest {
     store
         .objects()
         .forEach((name, object) -> {
-          Encoder bytes = new Encoder().text(name).octet(object.kind().code());
+          Encoder bytes = new Encoder().string(name).octet(object.kind().code());
           object.encode(bytes);
           digest.add(bytes.toBytes());
         });

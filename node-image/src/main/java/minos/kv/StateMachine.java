@@ -15,7 +15,7 @@ public final class StateMachine {
   private final NamedObjects store;
   private final ClientSessions sessions;
   private long applied;
-  private Optional<SnapshotEncoder> beginSnapshot = Optional.empty();
+  private Optional<SnapshotEncoder> activeSnapshot = Optional.empty();
 
   public StateMachine(RaftRules rules) {
     this(rules, new ClientSessions(ClientSessions.SESSIONS_MAX, ClientSessions.REPLIES_MAX));
@@ -38,17 +38,18 @@ public final class StateMachine {
    * Ends an earlier one.
    */
   public SnapshotEncoder beginSnapshot() {
-    SnapshotEncoder begun = new SnapshotEncoder(applied, store.objects(), sessions, rules);
-    beginSnapshot = Optional.of(begun);
-    return begun;
+    SnapshotEncoder encoder = new SnapshotEncoder(applied, store.objects(), sessions, rules);
+    activeSnapshot = Optional.of(encoder);
+    return encoder;
   }
 
   /**
    * Applies the next committed command.
    *
-   * @param index of its log entry; the id of a session is the index of the command that opened it
-   * @return for a repeated sequence number the first reply again; {@link Reply.NoSession} if the
-   *     session is unknown, or if the client had acknowledged the number
+   * @param index the index of its log entry; the id of a session is the index of the command that
+   *     opened it
+   * @return the reply: the original reply for a repeated sequence number; {@link Reply.NoSession}
+   *     if the session is unknown, or if the client had acknowledged the number
    */
   public Reply apply(long index, Command command) {
     if (rules.stopsOnViolation()) {
@@ -64,14 +65,14 @@ public final class StateMachine {
           sessions
               .use(id)
               .or(() -> recreatedSession(id))
-              .map(session -> once(id, session, sequence, acknowledged, change))
+              .map(session -> executeOnce(id, session, sequence, acknowledged, change))
               .orElseGet(Reply.NoSession::new);
     };
   }
 
-  /** Advances the time to that of the log, so that sessions may expire. */
-  public void passTimeTo(long timeNanos) {
-    sessions.passTimeTo(timeNanos);
+  /** Advances the time to a timestamp from the log, so that sessions may expire. */
+  public void advanceTimeTo(long timeNanos) {
+    sessions.advanceTimeTo(timeNanos);
   }
 
   /** The current time, according to the time stamps in the log. */
@@ -110,7 +111,7 @@ public final class StateMachine {
       case Change.CompareAndSet(String key, String expected, String value) ->
           Optional.of(
               new Reply.Swapped(
-                  ask(new StateQuery.Get(key)).equals(new Reply.Value(Optional.of(expected)))));
+                  query(new StateQuery.Get(key)).equals(new Reply.Value(Optional.of(expected)))));
       case Change.Put put -> Optional.of(new Reply.Done());
       case Change.Delete delete -> Optional.of(new Reply.Done());
     };
@@ -119,23 +120,23 @@ public final class StateMachine {
   /**
    * Executes a change once: a retry gets the first reply "without re-executing the request" (§8).
    */
-  private Reply once(
+  private Reply executeOnce(
       long id, ClientSession session, long sequence, long acknowledged, Change change) {
-    beginSnapshot.ifPresent(begun -> begun.beforeUse(id, session));
-    session.usedAt(sessions.timeNanos());
+    activeSnapshot.ifPresent(encoder -> encoder.beforeUse(id, session));
+    session.touch(sessions.timeNanos());
     session.acknowledge(acknowledged);
-    if (!rules.mayExecute(session.isOver(sequence), natureOf(change))) {
+    if (!rules.mayExecute(session.isFinished(sequence), natureOf(change))) {
       return session.replyTo(sequence).orElseGet(Reply.NoSession::new);
     }
-    beginSnapshot.ifPresent(begun -> store.namesIn(change).forEach(begun::beforeChange));
+    activeSnapshot.ifPresent(encoder -> store.namesIn(change).forEach(encoder::beforeChange));
     Reply reply = store.execute(change);
-    session.remember(sequence, reply);
+    session.storeReply(sequence, reply);
     return reply;
   }
 
   /** Answers a query from the current state. */
-  public Reply ask(StateQuery query) {
-    return store.ask(query);
+  public Reply query(StateQuery query) {
+    return store.query(query);
   }
 
   /** The number of client sessions. */
@@ -144,8 +145,8 @@ public final class StateMachine {
   }
 
   /** Removes and returns the sessions that have expired since the last call, for the event log. */
-  public List<Long> takeExpiredSessions() {
-    return sessions.takeExpired();
+  public List<Long> drainExpiredSessions() {
+    return sessions.drainExpired();
   }
 
   /**

@@ -6,8 +6,8 @@ import minos.bytes.CodecTable;
 import minos.kv.Command.Change;
 
 /**
- * The formats of commands, queries and replies, for the log, snapshots and messages. The number of
- * a kind never changes its meaning, so that the data of older versions can be read.
+ * The formats of commands, queries and replies, for the log, snapshots and messages. A tag never
+ * changes its meaning, so that the data of older versions can be read.
  */
 public final class StoreCodecs {
   private static final Codec<ListTransaction.Step> STEP =

@@ -6,7 +6,7 @@ import minos.bytes.MalformedBytesException;
 
 /** A stored object that holds any number of strings; snapshots write it in several pieces. */
 sealed interface StoredCollection extends StoredObject permits StoredSet, StoredList, StoredQueue {
-  StringCollection texts();
+  StringCollection elements();
 
   /** Writes the fields that the object has in addition to its elements; most have none. */
   default void encodeHead(Encoder to) {}
@@ -14,15 +14,15 @@ sealed interface StoredCollection extends StoredObject permits StoredSet, Stored
   @Override
   default void encode(Encoder to) {
     encodeHead(to);
-    to.varint(texts().size());
-    texts().forEach(to::text);
+    to.varint(elements().size());
+    elements().forEach(to::string);
   }
 
   /** Adds the elements of one record of a snapshot. */
-  default void takeRun(Decoder from) throws MalformedBytesException {
+  default void decodeElements(Decoder from) throws MalformedBytesException {
     int count = from.count();
     for (int i = 0; i < count; i++) {
-      texts().add(from.text());
+      elements().add(from.string());
     }
   }
 }

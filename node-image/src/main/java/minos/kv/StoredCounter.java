@@ -17,7 +17,7 @@ public final class StoredCounter implements StoredObject {
   public record Read(String name) implements StateQuery {}
 
   static Reply execute(Add add, NamedObjects store) {
-    return store.change(
+    return store.withObjectOrCreate(
         add.name(),
         StoredCounter::new,
         counter -> {
@@ -26,8 +26,9 @@ public final class StoredCounter implements StoredObject {
         });
   }
 
-  static Reply ask(Read read, NamedObjects store) {
-    return store.on(read.name(), new StoredCounter(), counter -> new Reply.Amount(counter.sum));
+  static Reply query(Read read, NamedObjects store) {
+    return store.withObjectOrDefault(
+        read.name(), new StoredCounter(), counter -> new Reply.Amount(counter.sum));
   }
 
   @Override

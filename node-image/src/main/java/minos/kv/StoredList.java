@@ -13,7 +13,7 @@ public final class StoredList implements StoredCollection {
   public record Read(String name) implements StateQuery {}
 
   static Reply execute(Append append, NamedObjects store) {
-    return store.change(
+    return store.withObjectOrCreate(
         append.name(),
         StoredList::new,
         list -> {
@@ -22,13 +22,13 @@ public final class StoredList implements StoredCollection {
         });
   }
 
-  static Reply ask(Read read, NamedObjects store) {
-    return store.on(
+  static Reply query(Read read, NamedObjects store) {
+    return store.withObjectOrDefault(
         read.name(), new StoredList(), list -> new Reply.Values(list.elements.toList()));
   }
 
   @Override
-  public StringCollection texts() {
+  public StringCollection elements() {
     return elements;
   }
 }

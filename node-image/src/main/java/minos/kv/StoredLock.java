@@ -33,28 +33,28 @@ public final class StoredLock implements StoredObject {
   static Reply execute(Change change, NamedObjects store) {
     return switch (change) {
       case Acquire(String name, String owner) ->
-          store.change(name, StoredLock::new, lock -> lock.acquire(owner));
+          store.withObjectOrCreate(name, StoredLock::new, lock -> lock.acquire(owner));
       case Release(String name, String owner) ->
-          store.on(name, new StoredLock(), lock -> lock.release(owner));
+          store.withObjectOrDefault(name, new StoredLock(), lock -> lock.release(owner));
     };
   }
 
-  static Reply ask(Read look, NamedObjects store) {
-    return store.on(
-        look.name(), new StoredLock(), lock -> new Reply.Holder(lock.owner, lock.token));
+  static Reply query(Read read, NamedObjects store) {
+    return store.withObjectOrDefault(
+        read.name(), new StoredLock(), lock -> new Reply.Holder(lock.owner, lock.token));
   }
 
-  private Reply acquire(String by) {
+  private Reply acquire(String requester) {
     if (owner.isPresent()) {
       return new Reply.Held(owner.get());
     }
-    owner = Optional.of(by);
+    owner = Optional.of(requester);
     token++;
     return new Reply.Acquired(token);
   }
 
-  private Reply release(String by) {
-    boolean held = owner.equals(Optional.of(by));
+  private Reply release(String requester) {
+    boolean held = owner.equals(Optional.of(requester));
     if (held) {
       owner = Optional.empty();
     }
@@ -63,12 +63,12 @@ public final class StoredLock implements StoredObject {
 
   @Override
   public void encode(Encoder to) {
-    to.optionalText(owner).varint(token);
+    to.optionalString(owner).varint(token);
   }
 
   static StoredLock decode(Decoder from) throws MalformedBytesException {
     StoredLock lock = new StoredLock();
-    lock.owner = from.optionalText();
+    lock.owner = from.optionalString();
     lock.token = from.varint();
     return lock;
   }

@@ -57,23 +57,26 @@ public final class StoredQueue implements StoredCollection {
   static Reply execute(Change change, NamedObjects store) {
     return switch (change) {
       case Create(String label) ->
-          store.change(
+          store.withObjectOrCreate(
               label,
-              () -> store.queues().next(label),
+              () -> store.queues().createNext(label),
               queue -> {
-                store.queues().keep(queue);
-                return queue.number();
+                store.queues().register(queue);
+                return queue.idReply();
               });
-      case Push(long id, String element) -> store.queues().on(id, queue -> queue.push(element));
-      case Pop(long id) -> store.queues().on(id, queue -> value(queue.elements.poll()));
+      case Push(long id, String element) ->
+          store.queues().withQueue(id, queue -> queue.push(element));
+      case Pop(long id) -> store.queues().withQueue(id, queue -> value(queue.elements.poll()));
     };
   }
 
-  static Reply ask(Query query, NamedObjects store) {
+  static Reply query(Query query, NamedObjects store) {
     return switch (query) {
-      case IdOf(String label) -> store.on(label, new StoredQueue(NONE, label), StoredQueue::number);
-      case Top(long id) -> store.queues().on(id, queue -> value(queue.elements.peek()));
-      case Size(long id) -> store.queues().on(id, queue -> new Reply.Amount(queue.elements.size()));
+      case IdOf(String label) ->
+          store.withObjectOrDefault(label, new StoredQueue(NONE, label), StoredQueue::idReply);
+      case Top(long id) -> store.queues().withQueue(id, queue -> value(queue.elements.peek()));
+      case Size(long id) ->
+          store.queues().withQueue(id, queue -> new Reply.Amount(queue.elements.size()));
     };
   }
 
@@ -86,7 +89,7 @@ public final class StoredQueue implements StoredCollection {
     return new Reply.Done();
   }
 
-  private Reply number() {
+  private Reply idReply() {
     return new Reply.QueueId(id == NONE ? OptionalLong.empty() : OptionalLong.of(id));
   }
 
@@ -96,7 +99,7 @@ public final class StoredQueue implements StoredCollection {
   }
 
   @Override
-  public StringCollection texts() {
+  public StringCollection elements() {
     return elements;
   }
 
@@ -109,14 +112,14 @@ public final class StoredQueue implements StoredCollection {
     private final List<StoredQueue> queues = new ArrayList<>();
 
     /**
-     * Creates a queue with the next free number, which stays free until {@link #keep} adds the
+     * Creates a queue with the next free number, which stays free until {@link #register} adds the
      * queue.
      */
-    private StoredQueue next(String label) {
+    private StoredQueue createNext(String label) {
       return new StoredQueue(queues.size() + 1L, label);
     }
 
-    private void keep(StoredQueue queue) {
+    private void register(StoredQueue queue) {
       if (queue.id > queues.size()) {
         queues.add(queue);
       }
@@ -144,7 +147,7 @@ public final class StoredQueue implements StoredCollection {
       }
     }
 
-    private Reply on(long id, Function<StoredQueue, Reply> operation) {
+    private Reply withQueue(long id, Function<StoredQueue, Reply> operation) {
       return find(id).map(operation).orElseGet(() -> new Reply.NoQueue(id));
     }
   }

@@ -20,11 +20,12 @@ public final class StoredRegister implements StoredObject {
   static Reply execute(Change change, NamedObjects store) {
     return switch (change) {
       case Command.Change.Put(String key, String value) ->
-          store.change(key, StoredRegister::new, register -> register.put(value));
+          store.withObjectOrCreate(key, StoredRegister::new, register -> register.put(value));
       case Command.Change.CompareAndSet(String key, String expected, String value) ->
-          store.on(key, new StoredRegister(), register -> register.replace(expected, value));
+          store.withObjectOrDefault(
+              key, new StoredRegister(), register -> register.replace(expected, value));
       case Command.Change.Delete(String key) ->
-          store.on(
+          store.withObjectOrDefault(
               key,
               new StoredRegister(),
               register -> {
@@ -34,8 +35,8 @@ public final class StoredRegister implements StoredObject {
     };
   }
 
-  static Reply ask(StateQuery.Get query, NamedObjects store) {
-    return store.on(
+  static Reply query(StateQuery.Get query, NamedObjects store) {
+    return store.withObjectOrDefault(
         query.key(), new StoredRegister(), register -> new Reply.Value(register.value()));
   }
 
@@ -58,12 +59,12 @@ public final class StoredRegister implements StoredObject {
 
   @Override
   public void encode(Encoder to) {
-    to.optionalText(value());
+    to.optionalString(value());
   }
 
   static StoredRegister decode(Decoder from) throws MalformedBytesException {
     StoredRegister register = new StoredRegister();
-    register.value = from.optionalText().orElse(null);
+    register.value = from.optionalString().orElse(null);
     return register;
   }
 }

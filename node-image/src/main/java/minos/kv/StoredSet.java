@@ -27,23 +27,27 @@ public final class StoredSet implements StoredCollection {
   static Reply execute(Change change, NamedObjects store) {
     return switch (change) {
       case Add(String name, String element) ->
-          store.change(name, StoredSet::new, set -> new Reply.Changed(set.elements.add(element)));
+          store.withObjectOrCreate(
+              name, StoredSet::new, set -> new Reply.Changed(set.elements.add(element)));
       case Remove(String name, String element) ->
-          store.on(name, new StoredSet(), set -> new Reply.Changed(set.elements.remove(element)));
+          store.withObjectOrDefault(
+              name, new StoredSet(), set -> new Reply.Changed(set.elements.remove(element)));
     };
   }
 
-  static Reply ask(Query query, NamedObjects store) {
+  static Reply query(Query query, NamedObjects store) {
     return switch (query) {
       case Contains(String name, String element) ->
-          store.on(name, new StoredSet(), set -> new Reply.Found(set.elements.contains(element)));
+          store.withObjectOrDefault(
+              name, new StoredSet(), set -> new Reply.Found(set.elements.contains(element)));
       case Read(String name) ->
-          store.on(name, new StoredSet(), set -> new Reply.Values(set.elements.toList()));
+          store.withObjectOrDefault(
+              name, new StoredSet(), set -> new Reply.Values(set.elements.toList()));
     };
   }
 
   @Override
-  public StringCollection texts() {
+  public StringCollection elements() {
     return elements;
   }
 }

@@ -14,18 +14,18 @@ final class StringSequence implements StringCollection {
 
   /** A part of the strings, in order; its elements are never replaced. */
   private static final class Chunk {
-    private final @Nullable String[] texts;
+    private final @Nullable String[] strings;
     private @Nullable Chunk next;
 
     Chunk(int length) {
-      texts = new @Nullable String[length];
+      strings = new @Nullable String[length];
     }
   }
 
   private Chunk first = new Chunk(CHUNK_MIN);
-  private int taken;
+  private int headIndex;
   private Chunk last = first;
-  private int put;
+  private int tailIndex;
   private int size;
 
   @Override
@@ -34,71 +34,71 @@ final class StringSequence implements StringCollection {
   }
 
   @Override
-  public boolean add(String text) {
-    if (put == last.texts.length) {
-      Chunk chunk = new Chunk(Math.min(CHUNK_MAX, 2 * put));
+  public boolean add(String element) {
+    if (tailIndex == last.strings.length) {
+      Chunk chunk = new Chunk(Math.min(CHUNK_MAX, 2 * tailIndex));
       last.next = chunk;
       last = chunk;
-      put = 0;
+      tailIndex = 0;
     }
-    last.texts[put++] = text;
+    last.strings[tailIndex++] = element;
     size++;
     return true;
   }
 
   /** The oldest string, without removing it. */
   @Nullable String peek() {
-    Iterator<String> texts = iterator();
-    return texts.hasNext() ? texts.next() : null;
+    Iterator<String> strings = iterator();
+    return strings.hasNext() ? strings.next() : null;
   }
 
   /** Removes and returns the oldest string. */
   @Nullable String poll() {
-    Walk walk = new Walk(first, taken, size);
-    if (!walk.hasNext()) {
+    Cursor cursor = new Cursor(first, headIndex, size);
+    if (!cursor.hasNext()) {
       return null;
     }
-    String text = walk.next();
-    first = walk.chunk;
-    taken = walk.place;
+    String element = cursor.next();
+    first = cursor.chunk;
+    headIndex = cursor.index;
     size--;
-    return text;
+    return element;
   }
 
   @Override
   public Iterator<String> iterator() {
-    return new Walk(first, taken, size);
+    return new Cursor(first, headIndex, size);
   }
 
-  private static final class Walk implements Iterator<String> {
+  private static final class Cursor implements Iterator<String> {
     private Chunk chunk;
-    private int place;
-    private int left;
+    private int index;
+    private int remaining;
 
-    Walk(Chunk chunk, int place, int left) {
+    Cursor(Chunk chunk, int index, int remaining) {
       this.chunk = chunk;
-      this.place = place;
-      this.left = left;
+      this.index = index;
+      this.remaining = remaining;
     }
 
     @Override
     public boolean hasNext() {
-      return left > 0;
+      return remaining > 0;
     }
 
     @Override
     public String next() {
-      if (place == chunk.texts.length && chunk.next != null) {
+      if (index == chunk.strings.length && chunk.next != null) {
         chunk = chunk.next;
-        place = 0;
+        index = 0;
       }
-      String text = left > 0 ? chunk.texts[place] : null;
-      if (text == null) {
+      String element = remaining > 0 ? chunk.strings[index] : null;
+      if (element == null) {
         throw new NoSuchElementException();
       }
-      place++;
-      left--;
-      return text;
+      index++;
+      remaining--;
+      return element;
     }
   }
 }

@@ -11,7 +11,7 @@ final class ClientLimit {
    * The number of file descriptors reserved for the log, peers, the admin endpoint, and connections
    * without a hello.
    */
-  private static final long RESERVED = 2048;
+  private static final long RESERVED_DESCRIPTORS = 2048;
 
   private ClientLimit() {}
 
@@ -19,14 +19,14 @@ final class ClientLimit {
    * The maximum number of clients, which leaves enough file descriptors for the server's other
    * files and connections.
    */
-  static int clients() {
+  static int maxClients() {
     return ManagementFactory.getOperatingSystemMXBean() instanceof UnixOperatingSystemMXBean unix
-        ? clients(unix.getMaxFileDescriptorCount())
+        ? maxClients(unix.getMaxFileDescriptorCount())
         : MAX_CLIENTS;
   }
 
-  static int clients(long descriptors) {
-    long free = Math.max(descriptors - RESERVED, descriptors / 4);
+  static int maxClients(long descriptors) {
+    long free = Math.max(descriptors - RESERVED_DESCRIPTORS, descriptors / 4);
     return (int) Math.min(MAX_CLIENTS, free);
   }
 }

@@ -23,49 +23,53 @@ import minos.raft.RaftRules;
 import minos.raft.RecoveredState;
 
 /**
- * Opens the files in a server's data folder. Errors are one line for the user.
+ * Opens the files in a server's data folder. Errors have a one-line message for the user.
  *
- * @param under wraps the disk, for tests
- * @param notice takes lines for the server's log
+ * @param diskWrapper wraps the disk, for tests
+ * @param log receives lines for the server's log
  */
 record DataFolder(
     ServerOptions options,
-    UnaryOperator<Disk> under,
+    UnaryOperator<Disk> diskWrapper,
     EventRecorder recorder,
-    Consumer<String> notice) {
+    Consumer<String> log) {
 
   /** What a server finds in its folder when it starts. */
-  record Contents(long incarnation, ServerStorage memory, StateMachine machine) {}
+  record Contents(long incarnation, ServerStorage storage, StateMachine machine) {}
 
   /**
+   * Opens the folder and recovers the server's state.
+   *
    * @param opened closes the files if the start fails
    */
   Contents open(RaftRules rules, OpenedResources opened) throws IOException {
     try {
-      Disk disk = disk();
-      long incarnation = IdentityFile.of(disk, new SecureRandom().nextLong());
-      ServerStorage memory = opened.add(memory(disk, rules));
+      Disk disk = openDisk();
+      long incarnation = IdentityFile.readOrCreate(disk, new SecureRandom().nextLong());
+      ServerStorage storage = opened.add(storage(disk, rules));
       return new Contents(
-          incarnation, memory, QueuedSnapshotOperations.machineOf(memory.snapshots(), rules));
+          incarnation, storage, QueuedSnapshotOperations.restoreNewest(storage.snapshots(), rules));
     } catch (IOException e) {
       throw new IOException("--data " + options.storage().data() + ": " + describe(e), e);
     }
   }
 
-  private Disk disk() throws IOException {
+  private Disk openDisk() throws IOException {
     FolderDisk folder = new FolderDisk(options.storage().data());
     DataFormatCheck.requireSupported(folder);
     Disk disk =
         switch (options.storage().disk()) {
           case REAL -> folder;
           case VOLATILE -> new VolatileDisk(folder);
-          case TORN -> VolatileDisk.tearing(folder, new SplittableRandom(System.nanoTime()));
+          case TORN -> VolatileDisk.withTornWrites(folder, new SplittableRandom(System.nanoTime()));
         };
     return new MeasuredDisk(
-        under.apply(disk), recorder.counters().appends::record, recorder.counters().fsyncs::record);
+        diskWrapper.apply(disk),
+        recorder.counters().appends::record,
+        recorder.counters().fsyncs::record);
   }
 
-  private ServerStorage memory(Disk disk, RaftRules rules) throws IOException {
+  private ServerStorage storage(Disk disk, RaftRules rules) throws IOException {
     DurableLog.Settings settings =
         new DurableLog.Settings(
             options.id(),
@@ -73,22 +77,25 @@ record DataFolder(
             options.storage().segmentBytes(),
             options.peers().joins() || options.peers().servers().size() > 1,
             rules);
-    ServerStorage memory = ServerStorage.open(disk, settings, notice);
-    RecoveredState durable = memory.durable();
-    notice.accept(
+    ServerStorage storage = ServerStorage.open(disk, settings, log);
+    RecoveredState durable = storage.durable();
+    log.accept(
         "recovered from %s: term %s%s, %s log entries"
             .formatted(
                 options.storage().data(),
                 durable.ballot().term(),
-                durable.snapshot().map(mark -> ", snapshot up to " + mark.index()).orElse(""),
+                durable
+                    .snapshot()
+                    .map(snapshot -> ", snapshot up to " + snapshot.index())
+                    .orElse(""),
                 durable.log().size()));
     if (durable.isEmpty() && !options.peers().joins() && options.peers().servers().size() > 1) {
-      notice.accept(
+      log.accept(
           "new cluster: starts once all of"
               + options.peers().servers().keySet().stream().map(id -> " " + id).collect(joining())
               + " are running");
     }
-    return memory;
+    return storage;
   }
 
   private static String describe(IOException e) {

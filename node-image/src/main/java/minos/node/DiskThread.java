@@ -22,8 +22,8 @@ import minos.raft.EntryId;
 final class DiskThread {
 
   private final DurableLog log;
-  private final LongConsumer persisted;
-  private final Consumer<Throwable> failed;
+  private final LongConsumer onPersisted;
+  private final Consumer<Throwable> onFailure;
   private final SegmentPreallocator preallocator;
   private final Thread thread;
 
@@ -34,22 +34,25 @@ final class DiskThread {
   private final BlockingQueue<Step> waiting = new LinkedBlockingQueue<>();
 
   private volatile DiskSpace space = DiskSpace.ENOUGH;
-  private long last;
+  private long lastDurableWrite;
   private boolean stopped;
   private final List<Effect.Write> batch = new ArrayList<>();
 
   private final AtomicLong backlog = new AtomicLong();
 
   /**
-   * @param persisted takes the number of the last durable write, on this thread
-   * @param failed takes the first failure, after which the thread ends
+   * Creates the thread without starting it.
+   *
+   * @param onPersisted receives the number of the last durable write, on this thread
+   * @param onFailure receives the first failure, after which the thread ends
    */
-  DiskThread(String name, DurableLog log, LongConsumer persisted, Consumer<Throwable> failed) {
+  DiskThread(String name, DurableLog log, LongConsumer onPersisted, Consumer<Throwable> onFailure) {
     this.log = log;
-    this.persisted = persisted;
-    this.failed = failed;
+    this.onPersisted = onPersisted;
+    this.onFailure = onFailure;
     this.preallocator =
-        new SegmentPreallocator(name + "-spare", log, () -> waiting.add(this::checkSpace), failed);
+        new SegmentPreallocator(
+            name + "-spare", log, () -> waiting.add(this::checkSpace), onFailure);
     this.thread = Thread.ofPlatform().name(name).daemon().unstarted(this::run);
   }
 
@@ -90,10 +93,10 @@ final class DiskThread {
   }
 
   private void checkSpace() {
-    DiskSpace now = log.space();
-    if (now != space) {
-      space = now;
-      persisted.accept(last); // so that the loop checks the space
+    DiskSpace currentSpace = log.space();
+    if (currentSpace != space) {
+      space = currentSpace;
+      onPersisted.accept(lastDurableWrite); // so that the loop checks the space
     }
   }
 
@@ -124,7 +127,7 @@ final class DiskThread {
         checkSpace();
       }
     } catch (IOException | InterruptedException | RuntimeException | Error e) {
-      failed.accept(e);
+      onFailure.accept(e);
     }
   }
 
@@ -137,8 +140,8 @@ final class DiskThread {
     if (log.wantsSpare()) {
       preallocator.wake();
     }
-    last = batch.getLast().number();
-    persisted.accept(last);
+    lastDurableWrite = batch.getLast().number();
+    onPersisted.accept(lastDurableWrite);
     batch.forEach(write -> backlog.addAndGet(-bytes(write)));
     batch.clear();
   }

@@ -32,7 +32,7 @@ import minos.raft.TermAndVote;
  * event.
  */
 public final class EventRecorder implements ReplicaListener, Closeable {
-  private static final long COMMIT_NANOS = TimeUnit.SECONDS.toNanos(1);
+  private static final long COMMIT_INTERVAL_NANOS = TimeUnit.SECONDS.toNanos(1);
 
   private final NodeId self;
   private final ServerCounters counters = new ServerCounters();
@@ -48,9 +48,11 @@ public final class EventRecorder implements ReplicaListener, Closeable {
   private long lastRecordedNanos = Long.MIN_VALUE;
 
   /**
-   * @param clock monotonic, in nanoseconds
-   * @param events takes each event; must not block
-   * @param log takes lines for people
+   * Creates a recorder.
+   *
+   * @param clock a monotonic clock, in nanoseconds
+   * @param events receives each event; must not block
+   * @param log receives human-readable lines
    */
   public EventRecorder(
       NodeId self, LongSupplier clock, Consumer<NodeEvent> events, Consumer<String> log) {
@@ -110,7 +112,7 @@ public final class EventRecorder implements ReplicaListener, Closeable {
   }
 
   /** Records a change of the server's role, term or known leader. */
-  public synchronized void changed(Effect.Transition change) {
+  public synchronized void roleChanged(Effect.Transition change) {
     recordCommit();
     if (role == Role.LEADER && change.role() != Role.LEADER) {
       record(Kind.STEPPED_DOWN, Map.of());
@@ -138,7 +140,7 @@ public final class EventRecorder implements ReplicaListener, Closeable {
                 change.leader().map(leader -> ", leader " + leader).orElse(", no leader")));
   }
 
-  /** Records the vote for another server and the conflict of logs that this write has, if any. */
+  /** Records a vote for another server and a log truncation, if this write contains them. */
   public synchronized void persisting(Effect.Write write) {
     Optional<NodeId> vote = write.ballot().flatMap(TermAndVote::votedFor);
     // A vote for itself belongs to an election, which is recorded already.
@@ -150,7 +152,7 @@ public final class EventRecorder implements ReplicaListener, Closeable {
   }
 
   /** Records that the server uses another membership from now on. */
-  public synchronized void reconfigured(Membership membership) {
+  public synchronized void membershipChanged(Membership membership) {
     record(Kind.MEMBERSHIP_CHANGED, Map.of("membership", membership));
     log.accept("members: " + membership);
   }
@@ -160,7 +162,7 @@ public final class EventRecorder implements ReplicaListener, Closeable {
     applied = entry.id();
     term = Math.max(term, entry.term());
     long now = clock.getAsLong();
-    if (lastRecordedNanos == Long.MIN_VALUE || now - lastRecordedNanos >= COMMIT_NANOS) {
+    if (lastRecordedNanos == Long.MIN_VALUE || now - lastRecordedNanos >= COMMIT_INTERVAL_NANOS) {
       lastRecordedNanos = now;
       recordCommit();
     }

@@ -24,23 +24,25 @@ import minos.raft.Role;
  * @param log takes the result of the transfer
  */
 record GracefulShutdown(ReplicaLoop loop, ConnectedClients clients, Consumer<String> log) {
-  private static final long LIMIT_NANOS = TimeUnit.SECONDS.toNanos(1);
-  private static final long LOOK_MILLIS = 5;
+  private static final long STEP_TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(1);
+  private static final long POLL_MILLIS = 5;
 
   /**
    * Waits until pending requests are answered, transfers the leadership, and waits for the
    * remaining answers; each step has a time limit. New requests must be rejected meanwhile.
    */
-  void await() throws InterruptedException {
+  void drainAndTransfer() throws InterruptedException {
     awaitAnswers();
-    ask(GracefulShutdown::transfer).flatMap(GracefulShutdown::outcome).ifPresent(log);
+    queryLoop(GracefulShutdown::transfer)
+        .flatMap(GracefulShutdown::describeTransfer)
+        .ifPresent(log);
     awaitAnswers();
   }
 
   private void awaitAnswers() throws InterruptedException {
-    long deadline = System.nanoTime() + LIMIT_NANOS;
-    while (System.nanoTime() < deadline && !isOver()) {
-      Thread.sleep(LOOK_MILLIS);
+    long deadline = System.nanoTime() + STEP_TIMEOUT_NANOS;
+    while (System.nanoTime() < deadline && !isDrained()) {
+      Thread.sleep(POLL_MILLIS);
     }
   }
 
@@ -48,9 +50,10 @@ record GracefulShutdown(ReplicaLoop loop, ConnectedClients clients, Consumer<Str
    * Whether all requests are answered and all responses are sent; also true if the loop does not
    * answer, since nothing will be answered then.
    */
-  private boolean isOver() throws InterruptedException {
-    Optional<Integer> pending = ask((replica, answer) -> answer.accept(replica.pendingRequests()));
-    return pending.isEmpty() || (pending.get() == 0 && clients.haveTheirAnswers());
+  private boolean isDrained() throws InterruptedException {
+    Optional<Integer> pending =
+        queryLoop((replica, answer) -> answer.accept(replica.pendingRequests()));
+    return pending.isEmpty() || (pending.get() == 0 && clients.areResponsesSent());
   }
 
   private static void transfer(Replica replica, Consumer<Optional<ClientResponse>> answer) {
@@ -64,11 +67,11 @@ record GracefulShutdown(ReplicaLoop loop, ConnectedClients clients, Consumer<Str
     }
   }
 
-  private static Optional<String> outcome(Optional<ClientResponse> answer) {
+  private static Optional<String> describeTransfer(Optional<ClientResponse> answer) {
     return answer.map(response ->
         switch (response) {
-          case ClientResponse.Administered(long id, ClusterView now) ->
-              now.leader().map(NodeId::name).orElse("another server") + " is the new leader";
+          case ClientResponse.Administered(long id, ClusterView cluster) ->
+              cluster.leader().map(NodeId::name).orElse("another server") + " is the new leader";
           case ClientResponse.Declined(long id, String why) -> "leadership not transferred: " + why;
           case ClientResponse.Answered other -> other.toString();
           case ClientResponse.Rejected other -> "leadership not transferred: request rejected";
@@ -79,13 +82,14 @@ record GracefulShutdown(ReplicaLoop loop, ConnectedClients clients, Consumer<Str
   }
 
   /** Runs a query on the event loop and returns its answer; empty if there is none in time. */
-  private <T> Optional<T> ask(BiConsumer<Replica, Consumer<T>> query) throws InterruptedException {
+  private <T> Optional<T> queryLoop(BiConsumer<Replica, Consumer<T>> query)
+      throws InterruptedException {
     CompletableFuture<T> answer = new CompletableFuture<>();
     if (!loop.offer(replica -> query.accept(replica, answer::complete))) {
       return Optional.empty();
     }
     try {
-      return Optional.of(answer.get(LIMIT_NANOS, TimeUnit.NANOSECONDS));
+      return Optional.of(answer.get(STEP_TIMEOUT_NANOS, TimeUnit.NANOSECONDS));
     } catch (TimeoutException | ExecutionException e) {
       return Optional.empty();
     }

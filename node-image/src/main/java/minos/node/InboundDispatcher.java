@@ -52,17 +52,18 @@ record InboundDispatcher(
   public void request(Frame.Ask ask, Consumer<ClientResponse> answer) {
     ClientRequest request = ask.request();
     long start = System.nanoTime();
-    Consumer<ClientResponse> counted =
+    Consumer<ClientResponse> countingCallback =
         response -> {
-          counters.answered(request, response, System.nanoTime() - start);
+          counters.recordResponse(request, response, System.nanoTime() - start);
           answer.accept(response);
         };
-    Optional<String> objection = PeerLinks.invalidAddressIn(request);
-    if (objection.isPresent()) {
-      counted.accept(new ClientResponse.Declined(request.id(), objection.get()));
+    Optional<String> addressError = PeerLinks.invalidAddressIn(request);
+    if (addressError.isPresent()) {
+      countingCallback.accept(new ClientResponse.Declined(request.id(), addressError.get()));
     } else if (shuttingDown.getAsBoolean()
-        || !loop.post(FrameSizeEstimate.bytes(ask), replica -> replica.request(request, counted))) {
-      counted.accept(new ClientResponse.Rejected(request.id(), Optional.empty()));
+        || !loop.post(
+            FrameSizeEstimate.bytes(ask), replica -> replica.request(request, countingCallback))) {
+      countingCallback.accept(new ClientResponse.Rejected(request.id(), Optional.empty()));
     }
   }
 
@@ -75,14 +76,14 @@ record InboundDispatcher(
   }
 
   @Override
-  public boolean awaitEntries(long from, Consumer<News> news) {
-    return loop.offer(replica -> replica.watchers().add(from, news));
+  public boolean awaitEntries(long from, Consumer<News> watcher) {
+    return loop.offer(replica -> replica.watchers().add(from, watcher));
   }
 
   @Override
-  public void cancel(Consumer<News> news) {
+  public void cancel(Consumer<News> watcher) {
     // If the loop is overloaded, the watcher stays until the next committed entry removes it.
-    boolean ignored = loop.offer(replica -> replica.watchers().forget(news));
+    boolean ignored = loop.offer(replica -> replica.watchers().remove(watcher));
   }
 
   private ServerAdminResponse answer(ServerAdminRequest request, Replica replica) {

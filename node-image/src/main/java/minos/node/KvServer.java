@@ -53,34 +53,37 @@ public final class KvServer implements AutoCloseable {
   /**
    * Starts a server.
    *
-   * @param log takes one line per event
-   * @param fatal takes the reason if the server fails later; it has then stopped sending messages
-   * @throws IOException with one line for the user; nothing is left open
+   * @param log receives one line per event
+   * @param onFatal receives the cause if the server fails later; the server has then stopped
+   *     sending messages
+   * @throws IOException with a one-line message for the user; nothing is left open
    */
   public static KvServer start(
-      ServerOptions options, RaftRules rules, Consumer<String> log, Consumer<Throwable> fatal)
+      ServerOptions options, RaftRules rules, Consumer<String> log, Consumer<Throwable> onFatal)
       throws IOException {
-    return start(options, rules, disk -> disk, log, fatal);
+    return start(options, rules, disk -> disk, log, onFatal);
   }
 
   /**
-   * @param under wraps the server's disk, for tests
+   * Starts a server on a wrapped disk.
+   *
+   * @param diskWrapper wraps the server's disk, for tests
    */
   static KvServer start(
       ServerOptions options,
       RaftRules rules,
-      UnaryOperator<Disk> under,
+      UnaryOperator<Disk> diskWrapper,
       Consumer<String> log,
-      Consumer<Throwable> fatal)
+      Consumer<Throwable> onFatal)
       throws IOException {
     try (OpenedResources opened = new OpenedResources()) {
-      KvServer server = new KvServer(options, rules, under, opened, log, fatal);
+      KvServer server = new KvServer(options, rules, diskWrapper, opened, log, onFatal);
       server.recorder.started();
       server.loop.start();
       server.reactor.start();
       server.listener.start();
       server.admin.ifPresent(AdminEndpoint::start);
-      opened.keep();
+      opened.keepOpen();
       return server;
     }
   }
@@ -88,30 +91,32 @@ public final class KvServer implements AutoCloseable {
   private KvServer(
       ServerOptions options,
       RaftRules rules,
-      UnaryOperator<Disk> under,
+      UnaryOperator<Disk> diskWrapper,
       OpenedResources opened,
       Consumer<String> log,
-      Consumer<Throwable> fatal)
+      Consumer<Throwable> onFatal)
       throws IOException {
     this.options = options;
     this.log = log;
-    this.recorder = opened.add(EventRecorder.open(options.id(), options.operation().events(), log));
-    Credentials credentials = options.operation().credentials();
-    options.operation().notes().forEach(log);
-    ServerSocket socket = opened.socket(options.listensAt());
+    this.recorder =
+        opened.add(EventRecorder.open(options.id(), options.logAndSecurity().events(), log));
+    Credentials credentials = options.logAndSecurity().credentials();
+    options.logAndSecurity().notes().forEach(log);
+    ServerSocket socket = opened.listen(options.listenAddress());
     this.admin = openAdmin();
     admin.ifPresent(opened::add);
     DataFolder data =
         new DataFolder(
             options,
-            options.operation().acceptsFaultCommands()
-                ? disk -> sabotaged(under.apply(disk))
-                : under,
+            options.logAndSecurity().acceptsFaultCommands()
+                ? disk -> enableSabotage(diskWrapper.apply(disk))
+                : diskWrapper,
             recorder,
             log);
     DataFolder.Contents stored = data.open(rules, opened);
     this.reactor =
-        opened.add(new Reactor(options.id().name(), this::settle, why -> fail(why, fatal)));
+        opened.add(
+            new Reactor(options.id().name(), this::runPendingTasks, why -> fail(why, onFatal)));
     NetworkResources network =
         new NetworkResources(
             new AtomicBoolean(), credentials, new TrafficCounters(), reactor, new FlushBatcher());
@@ -124,16 +129,16 @@ public final class KvServer implements AutoCloseable {
     this.loop =
         new ReplicaLoop(
             options.id().name(),
-            stored.memory(),
-            loop -> replica(stored, rules, loop),
+            stored.storage(),
+            loop -> createReplica(stored, rules, loop),
             () -> timeNanos(rules),
             network.flushes(),
-            why -> fail(why, fatal));
+            why -> fail(why, onFatal));
     this.listener =
         new ConnectionAcceptor(
             options.id(),
             socket,
-            ClientLimit.clients(),
+            ClientLimit.maxClients(),
             new InboundDispatcher(
                 peers, loop, network.detached(), recorder.counters(), () -> shuttingDown),
             network,
@@ -143,10 +148,10 @@ public final class KvServer implements AutoCloseable {
             options, loop, peers, recorder.counters(), network.traffic(), listener.clients());
   }
 
-  private void fail(Throwable why, Consumer<Throwable> fatal) {
+  private void fail(Throwable why, Consumer<Throwable> onFatal) {
     recorder.record(Kind.FATAL, Map.of("why", why.toString()));
     recorder.close();
-    fatal.accept(why);
+    onFatal.accept(why);
   }
 
   private Optional<AdminEndpoint> openAdmin() throws IOException {
@@ -162,10 +167,10 @@ public final class KvServer implements AutoCloseable {
     }
   }
 
-  private Disk sabotaged(Disk disk) {
+  private Disk enableSabotage(Disk disk) {
     String kind = options.storage().disk().name().toLowerCase(Locale.ROOT);
     SabotageCommands sabotage = new SabotageCommands(disk, kind, log);
-    admin.ifPresent(endpoint -> endpoint.obey(sabotage::obey));
+    admin.ifPresent(endpoint -> endpoint.enableSabotage(sabotage::execute));
     log.accept("*** FOR TESTS ONLY: requests to --admin can make this server fail ***");
     return sabotage.disk();
   }
@@ -175,13 +180,13 @@ public final class KvServer implements AutoCloseable {
     return rules.timeNanos(System.nanoTime(), wall);
   }
 
-  private Replica replica(DataFolder.Contents stored, RaftRules rules, ReplicaLoop loop) {
+  private Replica createReplica(DataFolder.Contents stored, RaftRules rules, ReplicaLoop loop) {
     long now = timeNanos(rules);
     RaftConfig config =
         new RaftConfig(
                 options.id(),
                 stored.incarnation(),
-                options.initial(),
+                options.initialMembership(),
                 options.raft().timeouts(),
                 MAX_BATCH_BYTES,
                 options.raft().seed().orElse(System.nanoTime()))
@@ -190,13 +195,13 @@ public final class KvServer implements AutoCloseable {
     RaftCore core =
         new RaftCore(
             drift.isPresent() ? config.withLeases(drift.getAsDouble()) : config,
-            stored.memory().durable(),
+            stored.storage().durable(),
             rules,
             now);
     peers.membershipChanged(core.status().membership());
     QueuedSnapshotOperations snapshots =
         new QueuedSnapshotOperations(
-            stored.memory().snapshots(),
+            stored.storage().snapshots(),
             rules,
             loop.snapshots()::add,
             peers::send,
@@ -238,7 +243,7 @@ public final class KvServer implements AutoCloseable {
   public void close() throws IOException {
     shuttingDown = true;
     stop(() -> {
-      new GracefulShutdown(loop, listener.clients(), log).await();
+      new GracefulShutdown(loop, listener.clients(), log).drainAndTransfer();
       loop.close();
       recorder.record(Kind.STOPPED, Map.of());
     });
@@ -264,7 +269,7 @@ public final class KvServer implements AutoCloseable {
     }
   }
 
-  private void settle() {
-    loop.runAsGuest();
+  private void runPendingTasks() {
+    loop.runOnCallerThread();
   }
 }

@@ -17,15 +17,15 @@ import minos.raft.flaw.Flaws;
 
 /** Runs a server as a process of its own. */
 public final class NodeMain {
-  private static final int BAD_ARGUMENTS = 254;
-  private static final int FAILED = 255;
-  private static final Duration STOP_LIMIT = Duration.ofSeconds(10);
+  private static final int EXIT_BAD_ARGUMENTS = 254;
+  private static final int EXIT_FAILED = 255;
+  private static final Duration STOP_TIMEOUT = Duration.ofSeconds(10);
 
   private NodeMain() {}
 
   /** Starts the server; {@code --help} lists the options. */
-  public static void main(String[] words) throws InterruptedException {
-    List<String> arguments = List.of(words);
+  public static void main(String[] args) throws InterruptedException {
+    List<String> arguments = List.of(args);
     try {
       if (arguments.contains("--help")) {
         System.out.print(ServerOptions.HELP);
@@ -33,22 +33,22 @@ public final class NodeMain {
         System.out.println("minos-node " + version());
       } else if (arguments.contains(CourseOptions.FLAG)) {
         CourseOptions options = CourseOptions.parse(arguments);
-        CourseServer.run(options, rules(options.server().flaw()), NodeMain::complain);
+        CourseServer.run(options, rules(options.server().flaw()), NodeMain::printError);
       } else if (arguments.contains(MaelstromProcess.FLAG)) {
         InMemoryServerOptions options = MaelstromProcess.parse(arguments);
         MaelstromProcess.run(
-            options, rules(options.flaw()), System.in, System.out, NodeMain::complain);
+            options, rules(options.flaw()), System.in, System.out, NodeMain::printError);
       } else {
         ServerOptions options = ServerOptions.parse(arguments);
         run(options, rules(options.raft().flaws().stream().findFirst()));
       }
     } catch (IllegalArgumentException | IOException e) {
-      complain(String.valueOf(e.getMessage()));
-      System.exit(e instanceof IOException ? FAILED : BAD_ARGUMENTS);
+      printError(String.valueOf(e.getMessage()));
+      System.exit(e instanceof IOException ? EXIT_FAILED : EXIT_BAD_ARGUMENTS);
     }
   }
 
-  private static void complain(String line) {
+  private static void printError(String line) {
     System.err.println("minos-node: " + line);
   }
 
@@ -80,19 +80,16 @@ public final class NodeMain {
     }
     KvServer server = KvServer.start(options, rules, log, why -> die(log, why));
     Runtime.getRuntime().addShutdownHook(new Thread(() -> stop(server, log), "stop"));
-    log.accept("listening on " + options.listensAt());
+    log.accept("listening on " + options.listenAddress());
     new CountDownLatch(1).await(); // until a signal ends the process
   }
 
-  /**
-   * Closes the server, but not longer than a limit: a disk that hangs must not keep the process
-   * alive.
-   */
+  /** Closes the server with a timeout: a disk that hangs must not keep the process alive. */
   private static void stop(KvServer server, ConsoleLog log) {
     Thread closing = Thread.ofPlatform().daemon().start(() -> close(server, log));
     try {
-      if (!closing.join(STOP_LIMIT)) {
-        log.accept("did not stop within " + STOP_LIMIT.toSeconds() + " s; exiting anyway");
+      if (!closing.join(STOP_TIMEOUT)) {
+        log.accept("did not stop within " + STOP_TIMEOUT.toSeconds() + " s; exiting anyway");
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
@@ -117,6 +114,6 @@ public final class NodeMain {
     if (!(why instanceof IOException)) {
       why.printStackTrace();
     }
-    Runtime.getRuntime().halt(FAILED);
+    Runtime.getRuntime().halt(EXIT_FAILED);
   }
 }

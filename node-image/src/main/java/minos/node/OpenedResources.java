@@ -28,7 +28,7 @@ final class OpenedResources implements Closeable {
    *
    * @throws IOException with one line for the user
    */
-  ServerSocket socket(HostPort address) throws IOException {
+  ServerSocket listen(HostPort address) throws IOException {
     InetSocketAddress resolved = address.resolve();
     if (resolved.isUnresolved()) {
       throw new IOException("--peers " + address + ": no such host");
@@ -45,7 +45,7 @@ final class OpenedResources implements Closeable {
   }
 
   /** Keeps all resources open, because the start has succeeded. */
-  void keep() {
+  void keepOpen() {
     resources.clear();
   }
 

@@ -38,11 +38,11 @@ record RealReplicaEnvironment(
   @Override
   public void membershipChanged(Membership membership) {
     peers.membershipChanged(membership);
-    listener.reconfigured(membership);
+    listener.membershipChanged(membership);
   }
 
   @Override
   public void roleChanged(Effect.Transition change) {
-    listener.changed(change);
+    listener.roleChanged(change);
   }
 }

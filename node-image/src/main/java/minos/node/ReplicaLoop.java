@@ -25,14 +25,14 @@ import minos.node.storage.ServerStorage;
  * that is faster than waking one up. The loop's own thread handles timeouts and remaining tasks.
  */
 final class ReplicaLoop {
-  private static final int INBOX = 8192;
-  private static final int AT_ONCE = 256;
+  private static final int INBOX_CAPACITY = 8192;
+  private static final int TASKS_PER_TURN = 256;
 
   /**
-   * The maximum number of turns that another thread runs in {@link #runAsGuest} before the loop's
-   * own thread continues.
+   * The maximum number of turns that another thread runs in {@link #runOnCallerThread} before the
+   * loop's own thread continues.
    */
-  private static final int TURNS_OF_A_GUEST = 2;
+  private static final int CALLER_TURNS_MAX = 2;
 
   /**
    * The number of bytes waiting for the loop and the disk at which the server is overloaded and
@@ -42,14 +42,14 @@ final class ReplicaLoop {
 
   private record Task(long bytes, Consumer<Replica> action) {}
 
-  private static final Task NOTHING = new Task(0, replica -> {});
+  private static final Task WAKE_UP_TASK = new Task(0, replica -> {});
 
-  private final BlockingQueue<Task> inbox = new ArrayBlockingQueue<>(INBOX);
+  private final BlockingQueue<Task> inbox = new ArrayBlockingQueue<>(INBOX_CAPACITY);
   private final Queue<Consumer<Replica>> urgent = new ConcurrentLinkedQueue<>();
   private final AtomicLong inboxBytes = new AtomicLong();
-  private final AtomicLong persisted = new AtomicLong();
+  private final AtomicLong lastDurableWrite = new AtomicLong();
   private final AtomicBoolean failing = new AtomicBoolean();
-  private final Consumer<Throwable> fatal;
+  private final Consumer<Throwable> onFatal;
   private final LongSupplier clock;
   private final FlushBatcher flushes;
   private final DiskThread disk;
@@ -58,9 +58,9 @@ final class ReplicaLoop {
   private final Thread thread;
 
   /** The lock that a thread must hold to run the replica. */
-  private final ReentrantLock turn = new ReentrantLock();
+  private final ReentrantLock turnLock = new ReentrantLock();
 
-  /** The tasks of the current turn; only the thread that holds {@link #turn} uses them. */
+  /** The tasks of the current turn; only the thread that holds {@link #turnLock} uses them. */
   private final List<Task> tasks = new ArrayList<>();
 
   /** When the loop's thread wakes up by itself. */
@@ -70,26 +70,28 @@ final class ReplicaLoop {
   private volatile boolean stopping;
 
   /**
-   * @param replica creates the replica for this loop; nothing else may use it
-   * @param clock for the replica's timeouts, in nanoseconds
+   * Creates the loop without starting it.
+   *
+   * @param replica creates the replica for this loop; nothing else may use the replica
+   * @param clock the clock for the replica's timeouts, in nanoseconds
    * @param flushes sends the replica's messages
-   * @param fatal takes the first failure after which the server must stop
+   * @param onFatal receives the first failure after which the server must stop
    */
   ReplicaLoop(
       String name,
-      ServerStorage memory,
+      ServerStorage storage,
       Function<ReplicaLoop, Replica> replica,
       LongSupplier clock,
       FlushBatcher flushes,
-      Consumer<Throwable> fatal) {
-    this.fatal = fatal;
+      Consumer<Throwable> onFatal) {
+    this.onFatal = onFatal;
     this.clock = clock;
     this.flushes = flushes;
-    this.disk = new DiskThread(name + "-disk", memory.log(), this::durable, this::fail);
+    this.disk = new DiskThread(name + "-disk", storage.log(), this::onDurable, this::fail);
     this.snapshots =
         new SnapshotThread(
             name + "-snapshots",
-            memory.snapshots(),
+            storage.snapshots(),
             System::nanoTime,
             LockSupport::parkNanos,
             this::fail);
@@ -120,14 +122,14 @@ final class ReplicaLoop {
    * @return false if the server is overloaded; the task is then dropped
    */
   boolean offer(Consumer<Replica> task) {
-    boolean taken = post(0, task);
-    runAsGuest();
-    return taken;
+    boolean accepted = post(0, task);
+    runOnCallerThread();
+    return accepted;
   }
 
   /**
    * Like {@link #offer}, but only queues the task, which may wait until the next {@link
-   * #runAsGuest}.
+   * #runOnCallerThread}.
    *
    * @param bytes memory that the task uses
    */
@@ -136,23 +138,23 @@ final class ReplicaLoop {
       return false;
     }
     inboxBytes.addAndGet(bytes);
-    boolean taken = inbox.offer(new Task(bytes, task));
-    if (!taken) {
+    boolean accepted = inbox.offer(new Task(bytes, task));
+    if (!accepted) {
       inboxBytes.addAndGet(-bytes);
     }
-    return taken;
+    return accepted;
   }
 
   /** Like {@link #offer}, but never drops the task. */
   void postUrgent(Consumer<Replica> task) {
     urgent.add(task);
     // Each turn also runs these tasks, so it does not matter if the inbox is full.
-    boolean ignored = inbox.offer(NOTHING);
+    boolean ignored = inbox.offer(WAKE_UP_TASK);
     LockSupport.unpark(thread);
   }
 
   /** The number of waiting tasks. */
-  int waiting() {
+  int waitingTasks() {
     return inbox.size();
   }
 
@@ -165,12 +167,12 @@ final class ReplicaLoop {
     stopping = true;
     LockSupport.unpark(thread);
     thread.join();
-    turn.lock(); // wait for other threads that still run the loop
+    turnLock.lock(); // wait for other threads that still run the loop
     try {
       disk.close();
       snapshots.close();
     } finally {
-      turn.unlock();
+      turnLock.unlock();
     }
   }
 
@@ -181,17 +183,17 @@ final class ReplicaLoop {
     close();
   }
 
-  private void durable(long write) {
-    persisted.set(write);
+  private void onDurable(long write) {
+    lastDurableWrite.set(write);
     // Each turn also reads this number, so it does not matter if the inbox is full.
-    boolean ignored = inbox.offer(NOTHING);
-    runAsGuest();
+    boolean ignored = inbox.offer(WAKE_UP_TASK);
+    runOnCallerThread();
   }
 
   private void fail(Throwable why) {
     stopping = true;
     if (failing.compareAndSet(false, true)) {
-      fatal.accept(why);
+      onFatal.accept(why);
     }
   }
 
@@ -199,31 +201,31 @@ final class ReplicaLoop {
    * Runs the waiting tasks on the calling thread, unless another thread does so. Whoever runs the
    * loop checks for new tasks afterwards, so none is left behind.
    */
-  void runAsGuest() {
+  void runOnCallerThread() {
     int turns = 0;
-    while (started && !inbox.isEmpty() && !turn.isHeldByCurrentThread()) {
-      if (turns++ == TURNS_OF_A_GUEST) {
+    while (started && !inbox.isEmpty() && !turnLock.isHeldByCurrentThread()) {
+      if (turns++ == CALLER_TURNS_MAX) {
         LockSupport.unpark(thread);
         return;
       }
-      if (!turn.tryLock()) {
+      if (!turnLock.tryLock()) {
         return;
       }
       try {
         takeTurn();
       } finally {
-        turn.unlock();
+        turnLock.unlock();
       }
     }
   }
 
   private void run() {
     while (!stopping) {
-      turn.lock();
+      turnLock.lock();
       try {
         takeTurn();
       } finally {
-        turn.unlock();
+        turnLock.unlock();
       }
       long wait = wakesAt - clock.getAsLong();
       if (inbox.isEmpty() && wait > 0 && !stopping) {
@@ -237,7 +239,7 @@ final class ReplicaLoop {
       return;
     }
     try {
-      inbox.drainTo(tasks, AT_ONCE);
+      inbox.drainTo(tasks, TASKS_PER_TURN);
       flushes.batch(this::runTurn);
       wakeUpAt(replica.nextDeadlineNanos());
     } catch (RuntimeException | Error e) {
@@ -255,7 +257,7 @@ final class ReplicaLoop {
 
   private void runTasks() {
     replica.tick(clock.getAsLong());
-    replica.persisted(persisted.get());
+    replica.persisted(lastDurableWrite.get());
     replica.diskSpaceChanged(disk.space());
     for (Task task : tasks) {
       inboxBytes.addAndGet(-task.bytes());
@@ -266,11 +268,11 @@ final class ReplicaLoop {
   /** Makes the loop's thread wake up for this deadline, unless an earlier one will. */
   private void wakeUpAt(long deadline) {
     boolean sooner = deadline < wakesAt;
-    boolean own = Thread.currentThread().equals(thread);
-    if (sooner || own) {
+    boolean isLoopThread = Thread.currentThread().equals(thread);
+    if (sooner || isLoopThread) {
       wakesAt = deadline;
     }
-    if (sooner && !own) {
+    if (sooner && !isLoopThread) {
       LockSupport.unpark(thread);
     }
   }

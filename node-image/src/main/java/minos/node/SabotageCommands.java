@@ -16,17 +16,23 @@ final class SabotageCommands {
   private static final int MAX_WAIT_MILLIS = 1000;
 
   /** Exit code of a killed process: 128 plus the number of SIGKILL. */
-  private static final int KILLED = 137;
+  private static final int EXIT_KILLED = 137;
 
   private final SabotagedDisk disk;
 
   /**
-   * @param kind of the disk, for reports
+   * Wraps a disk so that commands can make it fail.
+   *
+   * @param kind the kind of disk, for reports
    */
-  SabotageCommands(Disk below, String kind, Consumer<String> log) {
+  SabotageCommands(Disk delegate, String kind, Consumer<String> log) {
     this.disk =
         new SabotagedDisk(
-            below, kind, StorageFileRoles::of, point -> halt(point, log), SabotageCommands::sleep);
+            delegate,
+            kind,
+            StorageFileRoles::of,
+            point -> halt(point, log),
+            SabotageCommands::sleep);
   }
 
   Disk disk() {
@@ -35,7 +41,7 @@ final class SabotageCommands {
 
   private static void halt(DiskCrashPoint point, Consumer<String> log) {
     log.accept("crashing at " + point.label());
-    Runtime.getRuntime().halt(KILLED);
+    Runtime.getRuntime().halt(EXIT_KILLED);
   }
 
   private static void sleep(long nanos) {
@@ -46,22 +52,22 @@ final class SabotageCommands {
   }
 
   /**
-   * Carries out a command of {@link SabotagedDisk#obey}, or {@code wait MILLIS}, which answers
+   * Carries out a command of {@link SabotagedDisk#execute}, or {@code wait MILLIS}, which answers
    * after that time and so shows whether sleeps take as long as they should.
    *
    * @return JSON with the active faults and both clocks
    * @throws IllegalArgumentException if there is no such command
    */
-  String obey(String order) {
-    String words = order.strip().toLowerCase(Locale.ROOT);
-    if (words.matches("wait [0-9]{1,4}")) {
-      sleep(Math.min(MAX_WAIT_MILLIS, Long.parseLong(words.substring(5))) * 1_000_000);
-      return described(disk.obey("report"));
+  String execute(String command) {
+    String normalized = command.strip().toLowerCase(Locale.ROOT);
+    if (normalized.matches("wait [0-9]{1,4}")) {
+      sleep(Math.min(MAX_WAIT_MILLIS, Long.parseLong(normalized.substring(5))) * 1_000_000);
+      return toJson(disk.execute("report"));
     }
-    return described(disk.obey(order));
+    return toJson(disk.execute(command));
   }
 
-  private static String described(SabotagedDisk.Report report) {
+  private static String toJson(SabotagedDisk.Report report) {
     Map<String, Object> json = new LinkedHashMap<>();
     json.put("disk", report.disk());
     json.put("armed", report.armed());

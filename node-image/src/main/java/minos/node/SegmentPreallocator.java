@@ -19,20 +19,23 @@ final class SegmentPreallocator {
   private static final long PAUSE_NANOS = 2_000_000;
 
   private final DurableLog log;
-  private final Runnable changed;
-  private final Consumer<Throwable> failed;
-  private final Semaphore wanted = new Semaphore(1);
+  private final Runnable onSpaceChanged;
+  private final Consumer<Throwable> onFailure;
+  private final Semaphore wakeUps = new Semaphore(1);
   private final Thread thread;
   private volatile boolean stopping;
 
   /**
-   * @param changed runs when disk space runs out or becomes available
-   * @param failed takes the first failure, after which the thread ends
+   * Creates the thread without starting it.
+   *
+   * @param onSpaceChanged runs when disk space runs out or becomes available
+   * @param onFailure receives the first failure, after which the thread ends
    */
-  SegmentPreallocator(String name, DurableLog log, Runnable changed, Consumer<Throwable> failed) {
+  SegmentPreallocator(
+      String name, DurableLog log, Runnable onSpaceChanged, Consumer<Throwable> onFailure) {
     this.log = log;
-    this.changed = changed;
-    this.failed = failed;
+    this.onSpaceChanged = onSpaceChanged;
+    this.onFailure = onFailure;
     this.thread = Thread.ofPlatform().name(name).daemon().unstarted(this::run);
   }
 
@@ -42,7 +45,7 @@ final class SegmentPreallocator {
 
   /** Wakes the thread up to check whether a segment is needed. */
   void wake() {
-    wanted.release();
+    wakeUps.release();
   }
 
   void close() throws InterruptedException {
@@ -52,23 +55,24 @@ final class SegmentPreallocator {
   }
 
   private void run() {
-    boolean room = true;
+    boolean hasSpace = true;
     try {
       while (!stopping) {
-        if (room) {
-          wanted.acquire();
+        if (hasSpace) {
+          wakeUps.acquire();
         } else {
-          boolean ignored = wanted.tryAcquire(RETRY_MILLIS, TimeUnit.MILLISECONDS);
+          boolean ignored = wakeUps.tryAcquire(RETRY_MILLIS, TimeUnit.MILLISECONDS);
         }
-        wanted.drainPermits();
-        Optional<String> refused = stopping ? Optional.empty() : log.prepare(this::pause);
-        if (refused.isEmpty() != room) {
-          room = refused.isEmpty();
-          changed.run();
+        wakeUps.drainPermits();
+        Optional<String> allocationError =
+            stopping ? Optional.empty() : log.preallocate(this::pause);
+        if (allocationError.isEmpty() != hasSpace) {
+          hasSpace = allocationError.isEmpty();
+          onSpaceChanged.run();
         }
       }
     } catch (IOException | InterruptedException | RuntimeException | Error e) {
-      failed.accept(e);
+      onFailure.accept(e);
     }
   }
 

@@ -16,34 +16,36 @@ import minos.node.storage.SnapshotStore;
  */
 final class SnapshotThread {
   /** The length of a pause, as a multiple of the duration of the operation before it. */
-  private static final int REST = 3;
+  private static final int PAUSE_FACTOR = 3;
 
-  private static final long WORTH_A_REST_NANOS = 1_000_000;
-  private static final long MAX_REST_NANOS = 100_000_000;
+  private static final long PAUSE_THRESHOLD_NANOS = 1_000_000;
+  private static final long MAX_PAUSE_NANOS = 100_000_000;
 
   private final SnapshotStore store;
   private final LongSupplier clock;
   private final LongConsumer sleep;
-  private final Consumer<Throwable> failed;
+  private final Consumer<Throwable> onFailure;
   private final Thread thread;
   private final BlockingQueue<QueuedSnapshotOperations.Step> waiting = new LinkedBlockingQueue<>();
   private boolean stopping;
 
   /**
-   * @param clock monotonic, in nanoseconds
-   * @param sleep sleeps for at most so many nanoseconds
-   * @param failed takes the first failure, after which the thread ends
+   * Creates the thread without starting it.
+   *
+   * @param clock a monotonic clock, in nanoseconds
+   * @param sleep sleeps for at most the given nanoseconds
+   * @param onFailure receives the first failure, after which the thread ends
    */
   SnapshotThread(
       String name,
       SnapshotStore store,
       LongSupplier clock,
       LongConsumer sleep,
-      Consumer<Throwable> failed) {
+      Consumer<Throwable> onFailure) {
     this.store = store;
     this.clock = clock;
     this.sleep = sleep;
-    this.failed = failed;
+    this.onFailure = onFailure;
     this.thread = Thread.ofPlatform().name(name).daemon().unstarted(this::run);
   }
 
@@ -65,18 +67,18 @@ final class SnapshotThread {
     try (store) {
       while (!stopping) {
         QueuedSnapshotOperations.Step step = waiting.take();
-        long begun = clock.getAsLong();
+        long startNanos = clock.getAsLong();
         step.run();
-        rest(clock.getAsLong() - begun);
+        pauseAfter(clock.getAsLong() - startNanos);
       }
     } catch (IOException | InterruptedException | RuntimeException | Error e) {
-      failed.accept(e);
+      onFailure.accept(e);
     }
   }
 
-  private void rest(long afterNanos) {
-    if (afterNanos >= WORTH_A_REST_NANOS && !stopping) {
-      sleep.accept(Math.min(REST * afterNanos, MAX_REST_NANOS));
+  private void pauseAfter(long elapsedNanos) {
+    if (elapsedNanos >= PAUSE_THRESHOLD_NANOS && !stopping) {
+      sleep.accept(Math.min(PAUSE_FACTOR * elapsedNanos, MAX_PAUSE_NANOS));
     }
   }
 }

@@ -40,7 +40,7 @@ record StatusReport(
    * @throws IllegalStateException if the loop does not answer within a second
    */
   String status() {
-    return said(replica -> JsonFormatter.of(describe(replica)));
+    return queryLoop(replica -> JsonFormatter.of(describe(replica)));
   }
 
   /**
@@ -49,15 +49,15 @@ record StatusReport(
    * @throws IllegalStateException if the loop does not answer within a second
    */
   String metrics() {
-    return said(this::measure);
+    return queryLoop(this::formatMetrics);
   }
 
-  private String said(Function<Replica, String> query) {
-    CompletableFuture<String> said = new CompletableFuture<>();
-    boolean taken = loop.offer(replica -> said.complete(query.apply(replica)));
+  private String queryLoop(Function<Replica, String> query) {
+    CompletableFuture<String> result = new CompletableFuture<>();
+    boolean accepted = loop.offer(replica -> result.complete(query.apply(replica)));
     try {
-      if (taken) {
-        return said.get(1, TimeUnit.SECONDS);
+      if (accepted) {
+        return result.get(1, TimeUnit.SECONDS);
       }
     } catch (TimeoutException | ExecutionException e) {
       throw new IllegalStateException("the server does not answer within a second", e);
@@ -69,15 +69,15 @@ record StatusReport(
 
   private Map<String, Object> describe(Replica replica) {
     RaftCore.Status core = replica.status();
-    List<Map<String, Object>> linked = new ArrayList<>();
+    List<Map<String, Object>> peerStatuses = new ArrayList<>();
     peers
         .links()
         .forEach((peer, link) -> {
-          Map<String, Object> one = new LinkedHashMap<>();
-          one.put("id", peer);
-          one.put("address", peers.addressOf(peer));
-          one.put("connected", link.isConnected());
-          linked.add(one);
+          Map<String, Object> peerStatus = new LinkedHashMap<>();
+          peerStatus.put("id", peer);
+          peerStatus.put("address", peers.addressOf(peer));
+          peerStatus.put("connected", link.isConnected());
+          peerStatuses.add(peerStatus);
         });
     Map<String, Object> status = new LinkedHashMap<>();
     status.put("id", core.self());
@@ -89,12 +89,12 @@ record StatusReport(
     status.put("lastIndex", core.log().lastIndex());
     status.put("firstIndex", core.log().firstIndex());
     status.put("snapshotIndex", core.log().snapshotIndex());
-    status.put("takesSnapshot", replica.takesSnapshot());
+    status.put("takesSnapshot", replica.isTakingSnapshot());
     status.put("voters", List.copyOf(core.membership().voters()));
     status.put("outgoing", List.copyOf(core.membership().outgoing()));
     status.put("learners", List.copyOf(core.membership().learners()));
     status.put("joint", core.membership().isJoint());
-    status.put("peers", linked);
+    status.put("peers", peerStatuses);
     status.put("flaws", options.raft().flaws());
     status.put("version", NodeMain.version());
     status.put("wallClockMillis", System.currentTimeMillis());
@@ -102,7 +102,7 @@ record StatusReport(
     return status;
   }
 
-  private String measure(Replica replica) {
+  private String formatMetrics(Replica replica) {
     RaftCore.Status core = replica.status();
     Collection<OutboundPeerLink> links = peers.links().values();
     long connected = links.stream().filter(OutboundPeerLink::isConnected).count();
@@ -125,7 +125,7 @@ record StatusReport(
             .gauge("sessions", "Client sessions.", replica.sessions())
             .gauge(
                 "questions", "Client requests without a response yet.", replica.pendingRequests())
-            .gauge("loop_tasks", "Tasks that wait for the event loop.", loop.waiting())
+            .gauge("loop_tasks", "Tasks that wait for the event loop.", loop.waitingTasks())
             .gauge("loop_bytes", "Memory used by these tasks.", loop.waitingBytes())
             .gauge("disk_bytes", "Bytes that wait to become durable.", loop.disk().backlogBytes())
             .gauge("peers_connected", "Peers that answer pings.", connected)
@@ -138,7 +138,7 @@ record StatusReport(
             .gauge(
                 "client_bytes",
                 "Memory used by requests and responses of clients.",
-                clients.heldBytes())
+                clients.reservedBytes())
             .counter("sent_bytes_total", "Bytes sent to peers and clients.", traffic.sent().sum())
             .counter(
                 "received_bytes_total",

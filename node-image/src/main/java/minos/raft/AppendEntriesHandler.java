@@ -13,7 +13,7 @@ record AppendEntriesHandler(ServerState server, RaftRules rules) {
    * Rejects a request of a stale leader. The reply carries the current term and confirms no read
    * round.
    */
-  void refuse(NodeId from) {
+  void rejectStale(NodeId from) {
     Message reply = new Message.AppendReply(server.term(), false, server.log().lastIndex(), 0);
     server.emit(new Effect.Send(from, reply, 0));
   }
@@ -39,7 +39,7 @@ record AppendEntriesHandler(ServerState server, RaftRules rules) {
       return -1;
     }
     long lastNew = previous.index() + request.entries().size();
-    store(rules.stopsOnViolation() ? request.entries() : numbered(request));
+    store(rules.stopsOnViolation() ? request.entries() : renumbered(request));
     Assertion.that(log.lastIndex() >= lastNew, "an acknowledged entry must be in the log");
     reply(leader, request, true, lastNew);
     return lastNew;
@@ -58,19 +58,19 @@ record AppendEntriesHandler(ServerState server, RaftRules rules) {
   }
 
   /**
-   * The entries of a request, numbered by their places after the previous entry: most stores send
-   * no other number, and cannot notice that a leader left out an entry.
+   * Renumbers the entries of a request by their position after the previous entry: most stores send
+   * no index with each entry, so they cannot notice that a leader skipped an entry.
    */
-  private static List<Entry> numbered(Message.AppendRequest request) {
-    List<Entry> numbered = new ArrayList<>();
+  private static List<Entry> renumbered(Message.AppendRequest request) {
+    List<Entry> renumbered = new ArrayList<>();
     for (Entry entry : request.entries()) {
-      long index = request.previous().index() + numbered.size() + 1;
-      numbered.add(
+      long index = request.previous().index() + renumbered.size() + 1;
+      renumbered.add(
           entry.index() == index
               ? entry
               : new Entry(new EntryId(entry.term(), index), entry.kind(), entry.payload()));
     }
-    return numbered;
+    return renumbered;
   }
 
   /**
@@ -79,14 +79,15 @@ record AppendEntriesHandler(ServerState server, RaftRules rules) {
    */
   private void store(List<Entry> sent) {
     Log log = server.log();
-    int known = 0;
-    while (known < sent.size()
-        && sent.get(known).index() <= log.lastIndex()
-        && !rules.conflicts(log.idAt(sent.get(known).index()), sent.get(known).id())) {
-      known++;
+    int matchingCount = 0;
+    while (matchingCount < sent.size()
+        && sent.get(matchingCount).index() <= log.lastIndex()
+        && !rules.conflicts(
+            log.idAt(sent.get(matchingCount).index()), sent.get(matchingCount).id())) {
+      matchingCount++;
     }
-    if (known < sent.size()) {
-      server.overwrite(List.copyOf(sent.subList(known, sent.size())));
+    if (matchingCount < sent.size()) {
+      server.overwrite(List.copyOf(sent.subList(matchingCount, sent.size())));
     }
   }
 

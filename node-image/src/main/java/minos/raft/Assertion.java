@@ -5,6 +5,8 @@ public final class Assertion {
   private Assertion() {}
 
   /**
+   * Asserts a condition.
+   *
    * @throws InvariantViolationException with this message, if the condition does not hold
    */
   public static void that(boolean condition, String message) {
@@ -14,8 +16,10 @@ public final class Assertion {
   }
 
   /**
-   * @param actual and {@code bound}: the two values that the condition compares
-   * @throws InvariantViolationException with message and values, if the condition does not hold
+   * Asserts a condition that compares {@code actual} with {@code bound}.
+   *
+   * @throws InvariantViolationException with the message and both values, if the condition does not
+   *     hold
    */
   public static void that(boolean condition, String message, long actual, long bound) {
     if (!condition) {
@@ -24,19 +28,20 @@ public final class Assertion {
   }
 
   /**
-   * @throws InvariantViolationException with message and values, if the value is greater than the
-   *     limit
+   * Asserts {@code value <= limit}.
+   *
+   * @throws InvariantViolationException with the message and both values, if the assertion fails
    */
   static void atMost(long value, long limit, String message) {
     that(value <= limit, message, value, limit);
   }
 
-  /** Like {@link #atMost}, if the value is less than the limit. */
+  /** Asserts {@code value >= limit}; fails like {@link #atMost}. */
   static void atLeast(long value, long limit, String message) {
     that(value >= limit, message, value, limit);
   }
 
-  /** Like {@link #atMost}, unless the value is greater than the limit. */
+  /** Asserts {@code value > limit}; fails like {@link #atMost}. */
   static void above(long value, long limit, String message) {
     that(value > limit, message, value, limit);
   }

@@ -6,8 +6,8 @@ import java.util.TreeMap;
 /**
  * The votes that other servers cast in one Pre-Vote or one election.
  *
- * @param term current term of the server: the old one in a Pre-Vote, the new one in an election
- * @param incarnations of the servers that have voted so far
+ * @param term the server's current term: the old term in a Pre-Vote, the new term in an election
+ * @param incarnations the incarnations of the servers that have voted so far
  */
 record CampaignVotes(
     Phase phase,
@@ -28,12 +28,14 @@ record CampaignVotes(
     this(phase, term, rules, new TreeMap<>(), new TreeMap<>());
   }
 
-  boolean is(Phase asked, long inTerm) {
-    return phase == asked && term == inTerm;
+  boolean matches(Phase expectedPhase, long inTerm) {
+    return phase == expectedPhase && term == inTerm;
   }
 
   /**
-   * @param incarnation that the voter sent with its reply
+   * Records a vote.
+   *
+   * @param incarnation the incarnation that the voter sent with its reply
    */
   void add(NodeId voter, long incarnation) {
     incarnations.put(voter, incarnation);

@@ -9,8 +9,8 @@ public interface ClientRules {
   // Reading
 
   /**
-   * Whether a server asks the leader before it answers a read. Every other server does: it names
-   * the leader to the client (§8), or "the follower could issue a request to the leader that just
+   * Whether a server asks the leader before it answers a read. Every non-leader does: it redirects
+   * the client to the leader (§8), or "the follower could issue a request to the leader that just
    * asked for a current readIndex" and then answers itself (dissertation §6.4).
    */
   default boolean asksLeaderBeforeItReads(Role role) {
@@ -86,7 +86,7 @@ public interface ClientRules {
   }
 
   /**
-   * Whether commands of a deposed leader may still be committed by another one. They may, so their
+   * Whether a later leader may still commit the commands of a deposed leader. It may, so their
    * outcome is unknown, as "if the leader crashes after committing the log entry but before
    * responding to the client" (§8), and must not be reported as a failure.
    */

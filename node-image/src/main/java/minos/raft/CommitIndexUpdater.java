@@ -8,17 +8,19 @@ record CommitIndexUpdater(ServerState server, RaftRules rules) {
    * log[N].term == currentTerm: set commitIndex = N" (figure 2). Terms never decrease along the
    * log, so only the highest N has to be checked.
    */
-  void countReplicas(LeaderState leadership) {
+  void advanceOnLeader(LeaderState leadership) {
     if (server.commitIndex() == server.log().lastIndex()) {
       return; // nothing new to commit
     }
-    long own = rules.ownMatch(server.writes().durableIndex(), server.log().lastIndex());
+    long leaderMatchIndex =
+        rules.ownMatch(server.writes().durableIndex(), server.log().lastIndex());
     long index =
         server
             .quorum()
             .highestReached(
                 rules.timesLeaderCounts(),
-                voter -> leadership.progressOf(voter).map(this::replicated).orElse(own));
+                voter ->
+                    leadership.progressOf(voter).map(this::replicated).orElse(leaderMatchIndex));
     if (index > server.commitIndex()
         && rules.mayCommitUpTo(index, server.log().lastIndex())
         && rules.mayCommitByCounting(server.log().idAt(index).term(), leadership.term())) {
@@ -27,7 +29,7 @@ record CommitIndexUpdater(ServerState server, RaftRules rules) {
   }
 
   private long replicated(FollowerProgress follower) {
-    return rules.replicatedUpTo(follower.match(), follower.next() - 1);
+    return rules.replicatedUpTo(follower.matchIndex(), follower.nextIndex() - 1);
   }
 
   /**

@@ -93,7 +93,7 @@ public sealed interface Effect {
    * Sends a chunk of the newest durable snapshot as a {@link Message.InstallRequest}, best effort;
    * does nothing if {@code mark} is no longer the newest.
    *
-   * @param maxBytes of the chunk
+   * @param maxBytes the maximum size of the chunk
    */
   record SendChunk(
       NodeId to, long term, SnapshotMetadata mark, long offset, int maxBytes, long round)

@@ -3,10 +3,10 @@ package minos.raft;
 import java.util.Comparator;
 
 /**
- * Term and index of a log entry.
+ * The term and index of a log entry.
  *
- * @param term of the leader that created the entry; 0 only in {@link #NONE}
- * @param index in the log, from 1; 0 only in {@link #NONE}
+ * @param term the term of the leader that created the entry; 0 only in {@link #NONE}
+ * @param index the position in the log, from 1; 0 only in {@link #NONE}
  */
 public record EntryId(long term, long index) implements Comparable<EntryId> {
   /** The position before the first entry. */

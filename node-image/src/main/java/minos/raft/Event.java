@@ -13,9 +13,10 @@ public sealed interface Event {
   record Tick(long nowNanos) implements Event {}
 
   /**
-   * A message arrived; it may be late, repeated or out of order.
+   * A message arrived; it may be late, duplicated or out of order.
    *
-   * @param incarnation of the sender, as it claims; {@link Member#UNKNOWN} where nobody checks
+   * @param incarnation the incarnation that the sender claims; {@link Member#UNKNOWN} if it is not
+   *     checked
    */
   record Received(NodeId from, long incarnation, Message message) implements Event {
     public Received(NodeId from, Message message) {
@@ -78,9 +79,9 @@ public sealed interface Event {
   /**
    * A chunk is stored, but need not be durable yet.
    *
-   * @param snapshot last entry of the chunk's snapshot
-   * @param nextOffset of the chunk to request next: the one after it, or 0 if the stored chunks
-   *     proved wrong
+   * @param snapshot the last entry of the chunk's snapshot
+   * @param nextOffset the offset to request next: the end of this chunk, or 0 if the stored chunks
+   *     proved invalid
    */
   record ChunkStored(EntryId snapshot, long nextOffset) implements OfSnapshot {}
 

@@ -15,10 +15,10 @@ final class FollowerProgress {
   private final Deque<Batch> inFlight = new ArrayDeque<>();
 
   private long bytesInFlight;
-  private long next;
-  private long match;
+  private long nextIndex;
+  private long matchIndex;
 
-  /** The leader's newest read round when {@link #match} last increased. */
+  /** The leader's newest read round when {@link #matchIndex} last increased. */
   private long matchRound;
 
   private long round;
@@ -28,21 +28,23 @@ final class FollowerProgress {
   private long incarnation = Member.UNKNOWN;
 
   /**
-   * @param next index of the first entry to send
+   * Starts tracking a follower.
+   *
+   * @param nextIndex the index of the first entry to send
    */
-  FollowerProgress(long next, long nowNanos) {
-    this.next = next;
+  FollowerProgress(long nextIndex, long nowNanos) {
+    this.nextIndex = nextIndex;
     this.lastHeardNanos = nowNanos;
     this.lastHeartbeatNanos = nowNanos;
   }
 
-  long next() {
-    return next;
+  long nextIndex() {
+    return nextIndex;
   }
 
   /** The highest index known to be durable on the follower. */
-  long match() {
-    return match;
+  long matchIndex() {
+    return matchIndex;
   }
 
   /** The number of the newest read round that the follower has confirmed. */
@@ -71,7 +73,7 @@ final class FollowerProgress {
     return incarnation;
   }
 
-  void incarnationKnown(long claimed) {
+  void setIncarnation(long claimed) {
     incarnation = claimed;
   }
 
@@ -84,55 +86,57 @@ final class FollowerProgress {
   }
 
   /**
-   * @param bytes of the batch's entries
+   * Records that a batch up to this index was sent.
+   *
+   * @param bytes the size of the batch's entries
    */
-  void sentUpTo(long lastIndex, long bytes) {
+  void onBatchSent(long lastIndex, long bytes) {
     Assertion.that(!probing, "a probe must not contain entries");
-    Assertion.atLeast(lastIndex, next, "a batch must begin after the entries already sent");
+    Assertion.atLeast(lastIndex, nextIndex, "a batch must begin after the entries already sent");
     inFlight.addLast(new Batch(lastIndex, bytes));
     bytesInFlight += bytes;
-    next = lastIndex + 1;
+    nextIndex = lastIndex + 1;
   }
 
-  void heard(long nowNanos, long confirmedRound) {
+  void onReply(long nowNanos, long confirmedRound) {
     lastHeardNanos = nowNanos;
     round = Math.max(round, confirmedRound);
   }
 
   /**
-   * Records that the follower's log is equal up to {@code index}; acknowledgements may arrive in
-   * any order.
+   * Records that the follower's log matches up to {@code index}; acknowledgements may arrive in any
+   * order.
    *
-   * @param known the new matchIndex
-   * @param newestRound that the leader has begun
+   * @param newMatchIndex the new matchIndex
+   * @param newestRound the newest read round that the leader has begun
    */
-  void acknowledged(long index, long known, long newestRound) {
-    if (known > match) {
+  void onAcknowledged(long index, long newMatchIndex, long newestRound) {
+    if (newMatchIndex > matchIndex) {
       matchRound = newestRound;
     }
-    match = known;
-    if (probing && index >= next - 1) {
+    matchIndex = newMatchIndex;
+    if (probing && index >= nextIndex - 1) {
       probing = false;
     }
-    next = Math.max(next, match + 1);
-    while (!inFlight.isEmpty() && inFlight.getFirst().lastIndex() <= match) {
+    nextIndex = Math.max(nextIndex, matchIndex + 1);
+    while (!inFlight.isEmpty() && inFlight.getFirst().lastIndex() <= matchIndex) {
       bytesInFlight -= inFlight.removeFirst().bytes();
     }
-    Assertion.above(next, match, "nextIndex must be greater than matchIndex");
+    Assertion.above(nextIndex, matchIndex, "nextIndex must be greater than matchIndex");
   }
 
   /**
    * Handles a rejected request: chooses an earlier entry to try next.
    *
-   * @param agreed highest index up to which the logs may agree; a late rejection names one that was
-   *     sent already
-   * @return whether a probe must answer it; false for a late or repeated rejection
+   * @param hintIndex the highest index up to which the logs may agree; a late rejection names an
+   *     index that was already sent
+   * @return whether the leader must send a probe; false for a late or repeated rejection
    */
-  boolean rejected(long agreed) {
-    if (agreed >= next - 1) {
+  boolean onRejected(long hintIndex) {
+    if (hintIndex >= nextIndex - 1) {
       return false;
     }
-    probeFrom(agreed + 1);
+    probeFrom(hintIndex + 1);
     return true;
   }
 
@@ -147,8 +151,8 @@ final class FollowerProgress {
   }
 
   /** Records that the follower's disk has lost acknowledged entries after this index. */
-  void lost(long kept) {
-    match = Math.min(match, kept);
+  void onEntriesLost(long lastKeptIndex) {
+    matchIndex = Math.min(matchIndex, lastKeptIndex);
   }
 
   /**
@@ -157,13 +161,13 @@ final class FollowerProgress {
    * @param base the last entry that is no longer in the leader's log; only a rejection proves that
    *     the follower lacks it
    */
-  void notAnswering(long base) {
-    probeFrom(Math.max(match, base) + 1);
+  void onUnresponsive(long base) {
+    probeFrom(Math.max(matchIndex, base) + 1);
   }
 
   private void probeFrom(long index) {
-    Assertion.above(index, match, "a probe must begin after matchIndex");
-    next = Math.min(next, index);
+    Assertion.above(index, matchIndex, "a probe must begin after matchIndex");
+    nextIndex = Math.min(nextIndex, index);
     probing = true;
     inFlight.clear();
     bytesInFlight = 0;

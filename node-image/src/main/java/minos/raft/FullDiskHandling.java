@@ -9,7 +9,7 @@ final class FullDiskHandling {
   private final ServerState server;
   private final RaftRules rules;
   private final LeadershipTransfer transfers;
-  private long nextOffer;
+  private long nextOfferNanos;
   private int offers;
 
   FullDiskHandling(ServerState server, LeadershipTransfer transfers) {
@@ -18,10 +18,10 @@ final class FullDiskHandling {
     this.transfers = transfers;
   }
 
-  void onChange(DiskSpace now) {
+  void onChange(DiskSpace space) {
     if (rules.stopsWritesWhenFull()) {
-      server.setSpace(now);
-      nextOffer = server.nowNanos();
+      server.setSpace(space);
+      nextOfferNanos = server.nowNanos();
     }
   }
 
@@ -43,8 +43,8 @@ final class FullDiskHandling {
    * no space either.
    */
   void offerLeadership(LeaderState leadership) {
-    if (!server.hasDiskSpace() && server.nowNanos() >= nextOffer) {
-      nextOffer = server.nowNanos() + server.maxElectionTimeoutNanos();
+    if (!server.hasDiskSpace() && server.nowNanos() >= nextOfferNanos) {
+      nextOfferNanos = server.nowNanos() + server.maxElectionTimeoutNanos();
       transfers.offerLeadership(leadership, offers++);
     }
   }

@@ -3,16 +3,18 @@ package minos.raft;
 /** The part of a leader's snapshot that a follower has received so far. */
 final class IncomingSnapshot {
   private final long term;
-  private final SnapshotMetadata mark;
+  private final SnapshotMetadata metadata;
   private long nextOffset;
   private boolean storing;
 
   /**
-   * @param term of the sending leader
+   * Starts receiving a snapshot.
+   *
+   * @param term the term of the sending leader
    */
-  IncomingSnapshot(long term, SnapshotMetadata mark) {
+  IncomingSnapshot(long term, SnapshotMetadata metadata) {
     this.term = term;
-    this.mark = mark;
+    this.metadata = metadata;
   }
 
   /**
@@ -20,31 +22,31 @@ final class IncomingSnapshot {
    * another snapshot. A leader never returns to an older snapshot, so a request for one is late.
    */
   boolean staysValidAfter(Message.InstallRequest request) {
-    return request.mark().equals(mark)
-        || (request.term() == term && request.mark().index() < mark.index());
+    return request.mark().equals(metadata)
+        || (request.term() == term && request.mark().index() < metadata.index());
   }
 
-  boolean isOf(EntryId snapshot) {
-    return mark.last().equals(snapshot);
+  boolean endsAt(EntryId snapshot) {
+    return metadata.last().equals(snapshot);
   }
 
   /**
-   * Whether a complete snapshot is this one, or makes it needless: the next leader may send an
-   * older one than the leader before, of which the last chunk was still being stored. The disk
-   * keeps only the newer one.
+   * Whether a completely received snapshot is this snapshot or supersedes it. A new leader may send
+   * an older snapshot while the last chunk from the previous leader is still being stored. The disk
+   * keeps only the newer snapshot.
    */
   boolean isReplacedBy(SnapshotMetadata complete) {
-    return isOf(complete.last()) || complete.index() > mark.index();
+    return endsAt(complete.last()) || complete.index() > metadata.index();
   }
 
   /** Whether the request contains the next chunk, undamaged. */
   boolean expects(Message.InstallRequest request, SnapshotRules rules) {
     return !storing
-        && request.mark().equals(mark)
+        && request.mark().equals(metadata)
         && rules.isNextChunk(request.chunk().offset(), nextOffset, request.chunk().isIntact());
   }
 
-  void store() {
+  void beginStoring() {
     Assertion.that(!storing, "chunks of a snapshot must be stored one at a time");
     storing = true;
   }
@@ -53,13 +55,13 @@ final class IncomingSnapshot {
     return storing;
   }
 
-  void stored(long next) {
+  void onStored(long next) {
     storing = false;
     nextOffset = next;
   }
 
   EntryId snapshot() {
-    return mark.last();
+    return metadata.last();
   }
 
   long nextOffset() {

@@ -16,7 +16,7 @@ final class LeaderElection {
   private final long timeoutMinNanos;
   private Optional<CampaignVotes> campaign = Optional.empty();
   private long electionDeadline;
-  private long heardFromLeader;
+  private long lastLeaderContactNanos;
   private boolean waitedAfterPause;
 
   LeaderElection(ServerState server) {
@@ -26,7 +26,7 @@ final class LeaderElection {
     this.random =
         new SplittableRandom(server.config().seed() * 31 + server.self().name().hashCode());
     this.timeoutMinNanos = server.config().timeouts().electionMin().toNanos();
-    this.heardFromLeader = server.nowNanos();
+    this.lastLeaderContactNanos = server.nowNanos();
     restartTimer();
   }
 
@@ -41,7 +41,7 @@ final class LeaderElection {
   }
 
   /** Handles the arrival of a message of the current term's leader. */
-  void onLeader(NodeId leader) {
+  void onLeaderMessage(NodeId leader) {
     if (rules.stopsOnViolation()) {
       Assertion.that(server.role() != Role.LEADER, "a term must not have two leaders (§5.2)");
       Assertion.that(
@@ -52,7 +52,7 @@ final class LeaderElection {
       server.becomeFollower(server.term(), Optional.of(leader));
     }
     campaign = Optional.empty();
-    heardFromLeader = server.nowNanos();
+    lastLeaderContactNanos = server.nowNanos();
     waitedAfterPause = false;
     restartTimer();
   }
@@ -62,20 +62,20 @@ final class LeaderElection {
    * first waits for another timeout, but only once.
    */
   void onTick() {
-    long late = server.nowNanos() - electionDeadline;
-    if (late >= 0 && !waitedAfterPause && rules.wasPaused(late, timeoutMinNanos)) {
+    long overdueNanos = server.nowNanos() - electionDeadline;
+    if (overdueNanos >= 0 && !waitedAfterPause && rules.wasPaused(overdueNanos, timeoutMinNanos)) {
       waitedAfterPause = true;
       restartTimer();
       // Votes in a Pre-Vote from before the pause are outdated.
-      campaign = campaign.filter(open -> !open.is(Phase.PRE_VOTE, server.term()));
-    } else if (late >= 0) {
+      campaign = campaign.filter(open -> !open.matches(Phase.PRE_VOTE, server.term()));
+    } else if (overdueNanos >= 0) {
       waitedAfterPause = false;
       if (!mayCampaign()) {
         restartTimer();
       } else if (rules.usesPreVote()) {
         startPreVote();
       } else {
-        campaign(false);
+        startElection(false);
       }
     }
   }
@@ -83,38 +83,41 @@ final class LeaderElection {
   /**
    * Whether this server may start an election. A voter that is being removed may: "it might still
    * be needed until the C-new entry is committed" (dissertation §4.2.2). A server that finds
-   * another incarnation of itself in the log may not: it has forgotten that one's votes.
+   * another incarnation of itself in the log may not, because it has forgotten the votes of that
+   * incarnation.
    */
   private boolean mayCampaign() {
     Membership membership = server.membership();
     boolean learner = membership.learners().contains(server.self());
-    boolean outside = !learner && !membership.isVoter(server.self());
+    boolean isNonMember = !learner && !membership.isVoter(server.self());
     return server.isKnownIncarnation(server.self(), server.config().incarnation())
         && server.mayVote()
         && rules.mayCampaign(learner)
-        && !(outside && server.isMembershipCommitted());
+        && !(isNonMember && server.isMembershipCommitted());
   }
 
   private void startPreVote() {
     server.becomeFollower(server.term(), Optional.empty());
-    CampaignVotes inquiry = new CampaignVotes(Phase.PRE_VOTE, server.term(), rules);
-    campaign = Optional.of(inquiry);
+    CampaignVotes preVote = new CampaignVotes(Phase.PRE_VOTE, server.term(), rules);
+    campaign = Optional.of(preVote);
     restartTimer();
-    toVoters(new Message.PreVoteRequest(server.term(), server.log().last()), 0);
-    campaignIfPreVoteWon(inquiry);
+    sendToVoters(new Message.PreVoteRequest(server.term(), server.log().last()), 0);
+    campaignIfPreVoteWon(preVote);
   }
 
-  private void campaignIfPreVoteWon(CampaignVotes inquiry) {
-    if (hasVotes(inquiry, 1)) {
-      campaign(false);
+  private void campaignIfPreVoteWon(CampaignVotes preVote) {
+    if (hasEnoughVotes(preVote, 1)) {
+      startElection(false);
     }
   }
 
-  private boolean hasVotes(CampaignVotes by, int own) {
-    ToIntFunction<NodeId> votes = voter -> voter.equals(server.self()) ? own : by.votesOf(voter);
-    boolean remembers = server.log().lastIndex() > 0;
-    boolean majority = !server.config().mayBeWiped() || rules.isMajorityEnough(remembers);
-    return server.quorum().elects(votes) && (majority || haveAllVotes(votes));
+  private boolean hasEnoughVotes(CampaignVotes tally, int selfVotes) {
+    ToIntFunction<NodeId> votes =
+        voter -> voter.equals(server.self()) ? selfVotes : tally.votesOf(voter);
+    boolean hasLogEntries = server.log().lastIndex() > 0;
+    boolean majoritySuffices =
+        !server.config().mayBeWiped() || rules.isMajorityEnough(hasLogEntries);
+    return server.quorum().winsElection(votes) && (majoritySuffices || haveAllVotes(votes));
   }
 
   private boolean haveAllVotes(ToIntFunction<NodeId> votes) {
@@ -125,16 +128,16 @@ final class LeaderElection {
    * Starts an election. The candidate's vote for itself must be durable before the requests for
    * votes leave.
    */
-  private void campaign(boolean byTransfer) {
+  private void startElection(boolean byTransfer) {
     server.becomeCandidate();
     campaign = Optional.of(new CampaignVotes(Phase.ELECTION, server.term(), rules));
     restartTimer();
-    toVoters(
+    sendToVoters(
         new Message.VoteRequest(server.term(), server.log().last(), byTransfer),
         rules.voteLeavesAfter(server.writes().pendingForBallot()));
   }
 
-  private void toVoters(Message message, long afterWrite) {
+  private void sendToVoters(Message message, long afterWrite) {
     for (NodeId member : server.membership().all()) {
       if (server.membership().isVoter(member) && !member.equals(server.self())) {
         server.emit(new Effect.Send(member, message, afterWrite));
@@ -149,19 +152,19 @@ final class LeaderElection {
     }
     Optional<CampaignVotes> election = current(Phase.ELECTION);
     Assertion.that(election.isPresent(), "a candidate must have an election in its term");
-    int own = rules.voteLeavesAfter(server.writes().pendingForBallot()) == 0 ? 1 : 0;
-    return hasVotes(election.get(), own);
+    int selfVotes = rules.voteLeavesAfter(server.writes().pendingForBallot()) == 0 ? 1 : 0;
+    return hasEnoughVotes(election.get(), selfVotes);
   }
 
   /** Records the incarnations of the servers that elected this leader. */
   void recordVoterIncarnations(LeaderState leadership) {
     for (var voter : current(Phase.ELECTION).orElseThrow().incarnations().entrySet()) {
-      leadership.progressOf(voter.getKey()).ifPresent(f -> f.incarnationKnown(voter.getValue()));
+      leadership.progressOf(voter.getKey()).ifPresent(f -> f.setIncarnation(voter.getValue()));
     }
   }
 
   private Optional<CampaignVotes> current(Phase phase) {
-    return campaign.filter(c -> c.is(phase, server.term()));
+    return campaign.filter(c -> c.matches(phase, server.term()));
   }
 
   /**
@@ -189,7 +192,7 @@ final class LeaderElection {
    * learned of a newer term meanwhile.
    */
   private boolean hasLiveLeader() {
-    boolean heardLately = server.nowNanos() - heardFromLeader < timeoutMinNanos;
+    boolean heardLately = server.nowNanos() - lastLeaderContactNanos < timeoutMinNanos;
     return server.role() == Role.LEADER
         || (heardLately && (server.leader().isPresent() || usesLeases()));
   }
@@ -209,9 +212,9 @@ final class LeaderElection {
   void onPreVoteReply(NodeId voter, long incarnation, Message.PreVoteReply reply) {
     if (reply.granted() && reply.term() == server.term() && server.role() == Role.FOLLOWER) {
       current(Phase.PRE_VOTE)
-          .ifPresent(inquiry -> {
-            inquiry.add(voter, incarnation);
-            campaignIfPreVoteWon(inquiry);
+          .ifPresent(preVote -> {
+            preVote.add(voter, incarnation);
+            campaignIfPreVoteWon(preVote);
           });
     }
   }
@@ -226,7 +229,7 @@ final class LeaderElection {
         && server.role() == Role.FOLLOWER
         && server.hasDiskSpace()
         && mayCampaign()) {
-      campaign(true);
+      startElection(true);
     }
   }
 

@@ -16,12 +16,12 @@ import java.util.OptionalDouble;
  * Nobody campaigns earlier; since a leadership transfer makes its target do so, it ends the lease.
  */
 final class LeaderLease {
-  private record Sent(long round, long atNanos) {}
+  private record SentRound(long round, long atNanos) {}
 
   private final ClientRules rules;
   private final long lengthNanos; // on the leader's own clock
-  private final Deque<Sent> unconfirmed = new ArrayDeque<>();
-  private long confirmedNanos;
+  private final Deque<SentRound> unconfirmed = new ArrayDeque<>();
+  private long startNanos;
   private boolean isConfirmed;
   private boolean isEnded;
 
@@ -33,27 +33,27 @@ final class LeaderLease {
     this.lengthNanos = drift.isPresent() ? rules.leaseNanos(timeoutMin, drift.getAsDouble()) : 0;
   }
 
-  boolean isWanted() {
+  boolean isEnabled() {
     return lengthNanos > 0 && !isEnded;
   }
 
   /** Records that the leader sends the first message of this round. */
-  void sends(long round, long nowNanos) {
-    if (isWanted()) {
-      unconfirmed.addLast(new Sent(round, nowNanos));
+  void onRoundSent(long round, long nowNanos) {
+    if (isEnabled()) {
+      unconfirmed.addLast(new SentRound(round, nowNanos));
     }
   }
 
   /** Records that a majority has answered this round, and thereby all earlier ones. */
-  void confirms(long round, long nowNanos) {
+  void onRoundConfirmed(long round, long nowNanos) {
     while (!unconfirmed.isEmpty() && unconfirmed.getFirst().round() <= round) {
-      confirmedNanos = rules.leaseBeginsAt(unconfirmed.removeFirst().atNanos(), nowNanos);
+      startNanos = rules.leaseBeginsAt(unconfirmed.removeFirst().atNanos(), nowNanos);
       isConfirmed = true;
     }
   }
 
   boolean holdsAt(long nowNanos) {
-    return isWanted() && isConfirmed && nowNanos - confirmedNanos < lengthNanos;
+    return isEnabled() && isConfirmed && nowNanos - startNanos < lengthNanos;
   }
 
   /**

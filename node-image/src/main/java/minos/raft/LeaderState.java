@@ -21,7 +21,9 @@ final class LeaderState {
   private Optional<PendingMembershipChange> change = Optional.empty();
 
   /**
-   * @param firstIndex index of the no-op entry of this term
+   * Creates the state of a new leader.
+   *
+   * @param firstIndex the index of this term's no-op entry
    */
   LeaderState(long term, long firstIndex, LeaderLease lease) {
     this.term = term;
@@ -30,7 +32,7 @@ final class LeaderState {
   }
 
   /** Starts replicating the log to these servers. */
-  void follow(Collection<NodeId> peers, long nextIndex, long nowNanos) {
+  void startReplicating(Collection<NodeId> peers, long nextIndex, long nowNanos) {
     peers.forEach(
         peer -> followers.computeIfAbsent(peer, id -> new FollowerProgress(nextIndex, nowNanos)));
   }
@@ -86,7 +88,7 @@ final class LeaderState {
     return change;
   }
 
-  void begin(PendingMembershipChange next) {
+  void beginChange(PendingMembershipChange next) {
     change = Optional.of(next);
   }
 

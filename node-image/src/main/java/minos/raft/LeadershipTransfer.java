@@ -14,7 +14,7 @@ final class LeadershipTransfer {
   /**
    * A requested transfer.
    *
-   * @param term of the leader that was asked
+   * @param term the term of the leader that received the request
    */
   private record Transfer(long request, NodeId target, long term, long deadline) {}
 
@@ -23,8 +23,8 @@ final class LeadershipTransfer {
   /** The current transfer. A leader takes no requests meanwhile. */
   private Optional<Transfer> current = Optional.empty();
 
-  /** Whether TimeoutNow was sent for it. */
-  private boolean told;
+  /** Whether TimeoutNow was sent for the current transfer. */
+  private boolean sentTimeoutNow;
 
   /** A transfer after which this server no longer leads, and whose new leader is not known yet. */
   private Optional<Transfer> unanswered = Optional.empty();
@@ -44,11 +44,11 @@ final class LeadershipTransfer {
   /**
    * Handles the transfer request of an operator.
    *
-   * @param wish the next leader; if empty, the most up-to-date other voter
+   * @param requestedTarget the next leader; if empty, the most up-to-date other voter
    */
-  void request(LeaderState leadership, long request, Optional<NodeId> wish) {
-    Optional<NodeId> target = wish.or(() -> mostUpToDate(leadership));
-    if (wish.equals(Optional.of(server.self()))) {
+  void request(LeaderState leadership, long request, Optional<NodeId> requestedTarget) {
+    Optional<NodeId> target = requestedTarget.or(() -> mostUpToDate(leadership));
+    if (requestedTarget.equals(Optional.of(server.self()))) {
       server.emit(new Effect.Confirm(request));
     } else if (current.isPresent()) {
       decline(request, "a leadership transfer to " + current.get().target() + " is in progress");
@@ -61,7 +61,7 @@ final class LeadershipTransfer {
     } else {
       long deadline = server.nowNanos() + server.minElectionTimeoutNanos();
       current = Optional.of(new Transfer(request, target.get(), leadership.term(), deadline));
-      told = false;
+      sentTimeoutNow = false;
     }
   }
 
@@ -82,9 +82,9 @@ final class LeadershipTransfer {
     } else if (server.nowNanos() >= transfer.deadline()) {
       current = Optional.empty();
       decline(transfer.request(), transfer.target() + " did not take over in time");
-    } else if (!told && target.get().match() == server.log().lastIndex()) {
+    } else if (!sentTimeoutNow && target.get().matchIndex() == server.log().lastIndex()) {
       sendTimeoutNow(leadership, transfer.target());
-      told = true;
+      sentTimeoutNow = true;
     }
   }
 
@@ -99,21 +99,21 @@ final class LeadershipTransfer {
    * Asks one of the voters that have the whole log to start an election; chooses another one each
    * time.
    */
-  void offerLeadership(LeaderState leadership, int turn) {
-    List<NodeId> able =
+  void offerLeadership(LeaderState leadership, int attempt) {
+    List<NodeId> upToDateVoters =
         server.membership().voters().stream()
             .filter(voter -> !voter.equals(server.self()) && server.isReachable(voter))
-            .filter(voter -> hasAll(leadership, voter))
+            .filter(voter -> hasWholeLog(leadership, voter))
             .toList();
-    if (!able.isEmpty()) {
-      sendTimeoutNow(leadership, able.get(turn % able.size()));
+    if (!upToDateVoters.isEmpty()) {
+      sendTimeoutNow(leadership, upToDateVoters.get(attempt % upToDateVoters.size()));
     }
   }
 
-  private boolean hasAll(LeaderState leadership, NodeId voter) {
+  private boolean hasWholeLog(LeaderState leadership, NodeId voter) {
     return leadership
         .progressOf(voter)
-        .filter(progress -> progress.match() == server.log().lastIndex())
+        .filter(progress -> progress.matchIndex() == server.log().lastIndex())
         .isPresent();
   }
 
@@ -122,7 +122,7 @@ final class LeadershipTransfer {
    * the lease ends.
    */
   private void sendTimeoutNow(LeaderState leadership, NodeId target) {
-    if (leadership.lease().isWanted() && server.rules().endsLeaseAtTransfer()) {
+    if (leadership.lease().isEnabled() && server.rules().endsLeaseAtTransfer()) {
       leadership.lease().end();
     }
     server.emit(new Effect.Send(target, new Message.TimeoutNow(leadership.term()), 0));
@@ -132,14 +132,14 @@ final class LeadershipTransfer {
     return leadership.followers().entrySet().stream()
         .filter(follower -> server.membership().voters().contains(follower.getKey()))
         .filter(follower -> server.isReachable(follower.getKey()))
-        .max(Comparator.comparingLong(follower -> follower.getValue().match()))
+        .max(Comparator.comparingLong(follower -> follower.getValue().matchIndex()))
         .map(Map.Entry::getKey);
   }
 
   /** Called when this server no longer leads in the given term. */
   void onStepDown(long term) {
     if (current.isPresent() && current.get().term() == term) {
-      if (told) {
+      if (sentTimeoutNow) {
         unanswered = current;
       } else {
         decline(current.get().request(), "the leader lost its leadership before the transfer");
@@ -151,21 +151,21 @@ final class LeadershipTransfer {
   }
 
   /** Answers the operator once a leader is known, or after a timeout without one. */
-  void answer() {
+  void answerOperator() {
     if (unanswered.isEmpty()) {
       return;
     }
     Transfer transfer = unanswered.get();
     if (server.leader().isPresent()) {
       unanswered = Optional.empty();
-      answer(transfer, server.leader().get());
+      answerOperator(transfer, server.leader().get());
     } else if (server.nowNanos() >= transfer.deadline() + server.maxElectionTimeoutNanos()) {
       unanswered = Optional.empty();
       server.emit(new Effect.Abandon(transfer.request(), Optional.empty()));
     }
   }
 
-  private void answer(Transfer transfer, NodeId leader) {
+  private void answerOperator(Transfer transfer, NodeId leader) {
     if (leader.equals(transfer.target())) {
       server.emit(new Effect.Confirm(transfer.request()));
     } else {

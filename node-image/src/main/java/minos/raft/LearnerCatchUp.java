@@ -10,25 +10,27 @@ final class LearnerCatchUp {
   static final int ROUNDS_MAX = 10;
 
   private long target;
-  private long since;
+  private long roundStartNanos;
   private int rounds;
   private long lastRoundNanos;
 
   LearnerCatchUp(long lastIndex, long nowNanos) {
     this.target = lastIndex;
-    this.since = nowNanos;
+    this.roundStartNanos = nowNanos;
   }
 
   /**
-   * @param match matchIndex of the server
-   * @param lastIndex target of the next round
+   * Ends the current round and starts the next if the server has reached the target.
+   *
+   * @param match the server's matchIndex
+   * @param lastIndex the target of the next round
    */
   void observe(long match, long lastIndex, long nowNanos) {
     if (match >= target) {
       rounds++;
-      lastRoundNanos = nowNanos - since;
+      lastRoundNanos = nowNanos - roundStartNanos;
       target = lastIndex;
-      since = nowNanos;
+      roundStartNanos = nowNanos;
     }
   }
 

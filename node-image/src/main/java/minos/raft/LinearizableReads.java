@@ -35,7 +35,7 @@ record LinearizableReads(ServerState server, RaftRules rules, LogReplication rep
       return;
     }
     if (leadership.lease().holdsAt(server.nowNanos())) {
-      reads.takeGathered().forEach(reader -> serve(reader, server.commitIndex()));
+      reads.drainQueued().forEach(reader -> serve(reader, server.commitIndex()));
     } else if (reads.mayBeginRound()) {
       reads.beginRound(server.commitIndex());
       replication.announceRound(leadership);
@@ -44,7 +44,7 @@ record LinearizableReads(ServerState server, RaftRules rules, LogReplication rep
   }
 
   /** Answers from this server's own state; only flawed rules allow it. */
-  void serveHere(long request) {
+  void serveLocally(long request) {
     serve(new PendingReads.Reader.Own(request), server.commitIndex());
   }
 
@@ -70,7 +70,8 @@ record LinearizableReads(ServerState server, RaftRules rules, LogReplication rep
 
   private void serveConfirmed(LeaderState leadership) {
     PendingReads reads = leadership.reads();
-    if (reads.isRoundUnderWay() && server.quorum().confirms(id -> confirms(leadership, id))) {
+    if (reads.hasActiveRound()
+        && server.quorum().confirmsLeadership(id -> hasConfirmedRound(leadership, id))) {
       Assertion.that(
           reads.readIndex() <= server.commitIndex(),
           "a read index must not exceed the commit index");
@@ -79,20 +80,22 @@ record LinearizableReads(ServerState server, RaftRules rules, LogReplication rep
     }
   }
 
-  private boolean confirms(LeaderState leadership, NodeId voter) {
+  private boolean hasConfirmedRound(LeaderState leadership, NodeId voter) {
     return leadership
         .progressOf(voter)
-        .map(follower -> follower.round() >= leadership.reads().roundUnderWay())
+        .map(follower -> follower.round() >= leadership.reads().activeRound())
         .orElse(true);
   }
 
   /** Extends the lease according to the newest round that a majority has answered. */
   private void extendLease(LeaderState leadership) {
-    if (leadership.lease().isWanted()) {
+    if (leadership.lease().isEnabled()) {
       long newest = leadership.reads().round();
       ToLongFunction<NodeId> round =
           id -> leadership.progressOf(id).map(FollowerProgress::round).orElse(newest);
-      leadership.lease().confirms(server.quorum().highestReached(1, round), server.nowNanos());
+      leadership
+          .lease()
+          .onRoundConfirmed(server.quorum().highestReached(1, round), server.nowNanos());
     }
   }
 }

@@ -18,7 +18,10 @@ final class Log {
   private EntryId base;
 
   /**
-   * @param durable begins at index 1, or at the latest right after the snapshot
+   * Creates the log from the recovered state.
+   *
+   * @param durable the recovered entries, which begin at index 1, or at the latest right after the
+   *     snapshot
    */
   Log(Optional<EntryId> snapshot, List<Entry> durable) {
     long first = durable.isEmpty() ? Long.MAX_VALUE : durable.getFirst().index();
@@ -40,7 +43,7 @@ final class Log {
         "the log must contain the snapshot's last entry: " + last);
   }
 
-  static long weight(Entry entry) {
+  static long entryBytes(Entry entry) {
     return (long) entry.payload().size() + ENTRY_OVERHEAD_BYTES;
   }
 
@@ -112,8 +115,9 @@ final class Log {
    */
   void replaceBy(EntryId snapshot, boolean keepsRest) {
     Assertion.above(snapshot.index(), base.index(), "a snapshot must not replace a newer one");
-    int gone = keepsRest ? Math.min(slot(snapshot.index()) + 1, entries.size()) : entries.size();
-    entries.subList(0, gone).clear();
+    int removedCount =
+        keepsRest ? Math.min(slot(snapshot.index()) + 1, entries.size()) : entries.size();
+    entries.subList(0, removedCount).clear();
     base = snapshot;
   }
 
@@ -121,11 +125,11 @@ final class Log {
    * The index up to which to remove the log, so that at most {@code bytes} of entries remain before
    * {@code index}.
    */
-  long tailBefore(long index, long bytes) {
+  long compactionIndex(long index, long bytes) {
     long start = index;
     long weight = 0;
     while (start > base.index()) {
-      weight += weight(at(start));
+      weight += entryBytes(at(start));
       if (weight > bytes) {
         return start;
       }
@@ -144,7 +148,7 @@ final class Log {
     int end = start;
     long bytes = 0;
     while (end < entries.size()) {
-      bytes += weight(entries.get(end));
+      bytes += entryBytes(entries.get(end));
       if (bytes > maxBytes && end > start) {
         break;
       }

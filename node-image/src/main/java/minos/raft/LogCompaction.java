@@ -10,13 +10,13 @@ final class LogCompaction {
   /**
    * While a leader sends a snapshot, its log may grow by this factor before it takes the next one.
    */
-  private static final int STRETCH = 4;
+  private static final int MAX_DELAY_FACTOR = 4;
 
   private final ServerState server;
   private final RaftRules rules;
   private final CompactionSettings settings;
-  private Optional<SnapshotMetadata> current = Optional.empty();
-  private long bytesAtMark;
+  private Optional<SnapshotMetadata> pendingSnapshot = Optional.empty();
+  private long bytesAtPendingSnapshot;
   private long bytesAtSnapshot;
   private long snapshotBytes;
 
@@ -28,29 +28,30 @@ final class LogCompaction {
 
   /** Begins a snapshot of the applied entries if one is due. */
   void advance() {
-    if (current.isEmpty() && isDue()) {
+    if (pendingSnapshot.isEmpty() && isDue()) {
       EntryId applied = server.log().idAt(server.lastApplied());
-      SnapshotMetadata mark =
+      SnapshotMetadata metadata =
           new SnapshotMetadata(
               rules.lastIncluded(applied, server.term()),
               server.membershipAt(server.lastApplied()));
-      current = Optional.of(mark);
-      bytesAtMark = server.appliedBytes();
-      server.emit(new Effect.TakeSnapshot(mark));
+      pendingSnapshot = Optional.of(metadata);
+      bytesAtPendingSnapshot = server.appliedBytes();
+      server.emit(new Effect.TakeSnapshot(metadata));
       if (rules.mayCompact(false)) {
-        replaceLog(mark);
+        replaceLog(metadata);
       }
     }
   }
 
   /**
-   * Whether to take a snapshot. A new one would restart the transfer of the current one to a
-   * follower, so it is delayed meanwhile, but not without limit.
+   * Whether to take a snapshot. A new snapshot would restart a running transfer to a follower, so
+   * it is delayed during a transfer, up to a limit.
    */
   private boolean isDue() {
-    long due = Math.max(settings.logBytes(), snapshotBytes);
+    long thresholdBytes = Math.max(settings.logBytes(), snapshotBytes);
     long applied = server.appliedBytes() - bytesAtSnapshot;
-    return applied >= due && (applied >= STRETCH * due || !isSending());
+    return applied >= thresholdBytes
+        && (applied >= MAX_DELAY_FACTOR * thresholdBytes || !isSending());
   }
 
   private boolean isSending() {
@@ -63,21 +64,21 @@ final class LogCompaction {
    * Called when a snapshot of this server is durable. It is ignored if a leader's newer snapshot
    * has replaced the state meanwhile.
    */
-  void onTaken(SnapshotMetadata mark, long bytes) {
-    if (current.filter(mark::equals).isPresent()) {
-      current = Optional.empty();
-      onDurable(mark, bytes, bytesAtMark);
+  void onTaken(SnapshotMetadata metadata, long bytes) {
+    if (pendingSnapshot.filter(metadata::equals).isPresent()) {
+      pendingSnapshot = Optional.empty();
+      onDurable(metadata, bytes, bytesAtPendingSnapshot);
     }
   }
 
   /**
-   * Called when a snapshot could not be written. The next attempt is due after as much log as if it
-   * had been.
+   * Called when a snapshot could not be written. The next attempt waits for as much log growth as
+   * after a successful snapshot.
    */
-  void onGivenUp(SnapshotMetadata mark) {
-    if (current.filter(mark::equals).isPresent()) {
-      current = Optional.empty();
-      bytesAtSnapshot = bytesAtMark;
+  void onGivenUp(SnapshotMetadata metadata) {
+    if (pendingSnapshot.filter(metadata::equals).isPresent()) {
+      pendingSnapshot = Optional.empty();
+      bytesAtSnapshot = bytesAtPendingSnapshot;
     }
   }
 
@@ -85,21 +86,21 @@ final class LogCompaction {
    * Called when a leader's snapshot is durable, and this server has already applied all its
    * entries.
    */
-  void onReceived(SnapshotMetadata mark, long bytes) {
-    onDurable(mark, bytes, server.appliedBytes());
+  void onReceived(SnapshotMetadata metadata, long bytes) {
+    onDurable(metadata, bytes, server.appliedBytes());
   }
 
-  private void onDurable(SnapshotMetadata mark, long bytes, long applied) {
+  private void onDurable(SnapshotMetadata metadata, long bytes, long applied) {
     snapshotBytes = bytes;
     bytesAtSnapshot = applied;
-    if (mark.index() > server.snapshotIndex() && rules.mayCompact(true)) {
-      replaceLog(mark);
+    if (metadata.index() > server.snapshotIndex() && rules.mayCompact(true)) {
+      replaceLog(metadata);
     }
   }
 
-  private void replaceLog(SnapshotMetadata mark) {
-    server.snapshotted(mark);
-    long covered = server.log().tailBefore(mark.index(), settings.tailBytes());
+  private void replaceLog(SnapshotMetadata metadata) {
+    server.onSnapshotDurable(metadata);
+    long covered = server.log().compactionIndex(metadata.index(), settings.tailBytes());
     server.compactTo(rules.removesLogUpTo(covered, server.lastApplied()));
   }
 
@@ -108,7 +109,7 @@ final class LogCompaction {
    * state.
    */
   void onReplaced(long bytes) {
-    current = Optional.empty();
+    pendingSnapshot = Optional.empty();
     snapshotBytes = bytes;
     bytesAtSnapshot = server.appliedBytes();
   }

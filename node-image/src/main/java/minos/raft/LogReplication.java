@@ -57,7 +57,7 @@ final class LogReplication {
   void sendNewEntries(LeaderState leadership) {
     if (server.config().batching().savesMessages()
         && leadership.progress().stream().anyMatch(this::hasNewEntriesFor)) {
-      beginRoundOfLease(leadership);
+      beginLeaseRound(leadership);
     }
     leadership
         .followers()
@@ -70,21 +70,21 @@ final class LogReplication {
 
   private boolean hasNewEntriesFor(FollowerProgress follower) {
     return follower.maySend(server.config().batching().windowBytes())
-        && follower.next() > server.log().base().index()
-        && follower.next() <= server.log().lastIndex();
+        && follower.nextIndex() > server.log().base().index()
+        && follower.nextIndex() <= server.log().lastIndex();
   }
 
   private void send(LeaderState leadership, NodeId peer, FollowerProgress progress) {
-    long next = progress.next();
+    long next = progress.nextIndex();
     int maxBytes = server.config().batching().maxBytes();
-    boolean tooLarge = Log.weight(server.log().at(next)) > maxBytes;
+    boolean tooLarge = Log.entryBytes(server.log().at(next)) > maxBytes;
     List<Entry> batch =
         server
             .log()
             .from(Math.min(rules.sendsFrom(next, tooLarge), server.log().lastIndex()), maxBytes);
     emitAppend(leadership, peer, next - 1, batch);
-    long bytes = batch.stream().mapToLong(Log::weight).sum();
-    progress.sentUpTo(batch.getLast().index(), bytes);
+    long bytes = batch.stream().mapToLong(Log::entryBytes).sum();
+    progress.onBatchSent(batch.getLast().index(), bytes);
     if (server.config().batching().savesMessages()) {
       progress.heartbeatSent(server.nowNanos());
     }
@@ -98,32 +98,32 @@ final class LogReplication {
     sendHeartbeats(leadership, follower -> true);
   }
 
-  private void sendHeartbeats(LeaderState leadership, Predicate<FollowerProgress> whom) {
+  private void sendHeartbeats(LeaderState leadership, Predicate<FollowerProgress> isRecipient) {
     long now = server.nowNanos();
-    if (leadership.progress().stream().anyMatch(whom)) {
-      beginRoundOfLease(leadership);
+    if (leadership.progress().stream().anyMatch(isRecipient)) {
+      beginLeaseRound(leadership);
     }
-    long longestAgo = now;
+    long oldestHeartbeatNanos = now;
     for (Map.Entry<NodeId, FollowerProgress> follower : leadership.followers().entrySet()) {
       FollowerProgress progress = follower.getValue();
-      if (whom.test(progress)) {
-        emitAppend(leadership, follower.getKey(), progress.next() - 1, List.of());
+      if (isRecipient.test(progress)) {
+        emitAppend(leadership, follower.getKey(), progress.nextIndex() - 1, List.of());
         progress.heartbeatSent(now);
       }
-      longestAgo = Math.min(longestAgo, progress.lastHeartbeatNanos());
+      oldestHeartbeatNanos = Math.min(oldestHeartbeatNanos, progress.lastHeartbeatNanos());
     }
-    heartbeatDeadline = longestAgo + server.config().timeouts().heartbeat().toNanos();
+    heartbeatDeadline = oldestHeartbeatNanos + server.config().timeouts().heartbeat().toNanos();
   }
 
-  private void beginRoundOfLease(LeaderState leadership) {
-    if (leadership.lease().isWanted()) {
+  private void beginLeaseRound(LeaderState leadership) {
+    if (leadership.lease().isEnabled()) {
       leadership.reads().beginEmptyRound();
-      leadership.lease().sends(leadership.reads().round(), server.nowNanos());
+      leadership.lease().onRoundSent(leadership.reads().round(), server.nowNanos());
     }
   }
 
   /** Whether a follower needs a heartbeat. */
-  private boolean isDue(FollowerProgress follower) {
+  private boolean isHeartbeatDue(FollowerProgress follower) {
     return !server.config().batching().savesMessages()
         || server.nowNanos() - follower.lastHeartbeatNanos()
             >= server.config().timeouts().heartbeat().toNanos();
@@ -134,10 +134,11 @@ final class LogReplication {
    * logs are known to share.
    */
   void announceRound(LeaderState leadership) {
-    leadership.lease().sends(leadership.reads().round(), server.nowNanos());
+    leadership.lease().onRoundSent(leadership.reads().round(), server.nowNanos());
     leadership
         .followers()
-        .forEach((peer, progress) -> emitAppend(leadership, peer, progress.match(), List.of()));
+        .forEach(
+            (peer, progress) -> emitAppend(leadership, peer, progress.matchIndex(), List.of()));
   }
 
   /**
@@ -150,15 +151,18 @@ final class LogReplication {
     }
     for (NodeId peer : List.copyOf(leadership.followers().keySet())) {
       if (!members.contains(peer)) {
-        emitAppend(leadership, peer, leadership.progressOf(peer).orElseThrow().match(), List.of());
+        emitAppend(
+            leadership, peer, leadership.progressOf(peer).orElseThrow().matchIndex(), List.of());
         leadership.stopReplicating(peer);
       }
     }
   }
 
   /**
-   * @param previous index of the entry before {@code entries}; if it is no longer in the log, the
-   *     log's base takes its place, and the reply shows whether the follower needs a snapshot
+   * Sends AppendEntries to a follower.
+   *
+   * @param previous the index of the entry before {@code entries}; if that entry is no longer in
+   *     the log, the log's base is used, and the reply shows whether the follower needs a snapshot
    */
   private void emitAppend(LeaderState leadership, NodeId peer, long previous, List<Entry> entries) {
     server.writeAppended();
@@ -174,9 +178,9 @@ final class LogReplication {
   }
 
   /** Sends entries in the new term after this leader was deposed; only flawed rules allow it. */
-  void sendInNewTerm(LeaderState ended) {
-    for (Map.Entry<NodeId, FollowerProgress> follower : ended.followers().entrySet()) {
-      long agreed = Math.min(follower.getValue().match(), server.log().lastIndex());
+  void sendInNewTerm(LeaderState oldLeadership) {
+    for (Map.Entry<NodeId, FollowerProgress> follower : oldLeadership.followers().entrySet()) {
+      long agreed = Math.min(follower.getValue().matchIndex(), server.log().lastIndex());
       List<Entry> entries = server.log().from(agreed + 1, server.config().batching().maxBytes());
       EntryId previous = server.log().idAt(agreed);
       Message request =
@@ -194,10 +198,10 @@ final class LogReplication {
       for (FollowerProgress progress : leadership.progress()) {
         if (server.nowNanos() - progress.lastHeardNanos() >= server.minElectionTimeoutNanos()
             && rules.retries()) {
-          progress.notAnswering(server.log().base().index());
+          progress.onUnresponsive(server.log().base().index());
         }
       }
-      sendHeartbeats(leadership, this::isDue);
+      sendHeartbeats(leadership, this::isHeartbeatDue);
     }
   }
 
@@ -207,15 +211,17 @@ final class LogReplication {
    */
   private boolean mustStepDown(LeaderState leadership) {
     long now = server.nowNanos();
-    long patience = server.maxElectionTimeoutNanos();
-    long heard =
+    long timeoutNanos = server.maxElectionTimeoutNanos();
+    long quorumContactNanos =
         server
             .quorum()
             .highestReached(
                 1,
                 id -> leadership.progressOf(id).map(FollowerProgress::lastHeardNanos).orElse(now));
-    quorumDeadline = (now - heard < patience ? heard : now) + patience;
-    return !server.quorum().confirms(server::isReachable) && rules.stepsDownWhenUnconfirmed();
+    quorumDeadline =
+        (now - quorumContactNanos < timeoutNanos ? quorumContactNanos : now) + timeoutNanos;
+    return !server.quorum().confirmsLeadership(server::isReachable)
+        && rules.stepsDownWhenUnconfirmed();
   }
 
   void onReply(LeaderState leadership, NodeId follower, Message.AppendReply reply) {
@@ -227,22 +233,22 @@ final class LogReplication {
           reply.round(), leadership.reads().round(), "a reply must not name a future read round");
     }
     FollowerProgress progress = leadership.progressOf(follower).orElseThrow();
-    progress.heard(
+    progress.onReply(
         server.nowNanos(), rules.roundConfirmed(reply.round(), leadership.reads().round()));
     if (rules.isAcknowledged(reply.matched())) {
       Assertion.atMost(
           reply.index(),
           server.log().lastIndex(),
           "a follower must not acknowledge entries that the leader lacks");
-      progress.acknowledged(
+      progress.onAcknowledged(
           reply.index(),
-          rules.matchAfter(progress.match(), reply.index()),
+          rules.matchAfter(progress.matchIndex(), reply.index()),
           leadership.reads().round());
     } else if (rules.retries()) {
-      if (reply.index() < progress.match()) {
+      if (reply.index() < progress.matchIndex()) {
         onAcknowledgedEntryRejected(leadership, progress, reply);
       }
-      if (progress.rejected(rules.mayAgreeUpTo(progress.match(), reply.index()))) {
+      if (progress.onRejected(rules.mayAgreeUpTo(progress.matchIndex(), reply.index()))) {
         probeAgain(leadership, follower, progress);
       }
     }
@@ -252,19 +258,19 @@ final class LogReplication {
     if (server.config().batching().savesMessages()) {
       progress.endProbing();
     } else {
-      emitAppend(leadership, follower, progress.next() - 1, List.of());
+      emitAppend(leadership, follower, progress.nextIndex() - 1, List.of());
     }
   }
 
   /**
-   * Handles the rejection of an entry that the follower had acknowledged. It is usually late. But
-   * if the follower rejects a message that was sent after the acknowledgement arrived, in a later
-   * round, its disk has lost the end of its log.
+   * Handles the rejection of an entry that the follower had acknowledged. Such a rejection is
+   * usually just late. But if the follower rejects a message that was sent after the
+   * acknowledgement arrived, in a later round, its disk has lost the end of its log.
    */
   private void onAcknowledgedEntryRejected(
       LeaderState leadership, FollowerProgress progress, Message.AppendReply reply) {
     if (progress.isAfterLastMatch(reply.round())) {
-      progress.lost(reply.index());
+      progress.onEntriesLost(reply.index());
     } else if (!progress.isAfterLastMatch(leadership.reads().round())) {
       leadership.reads().beginEmptyRound();
     }

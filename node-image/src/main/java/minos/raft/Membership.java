@@ -46,7 +46,7 @@ public record Membership(
   /** Creates a membership without addresses and incarnations. */
   public Membership(
       SortedSet<NodeId> voters, SortedSet<NodeId> outgoing, SortedSet<NodeId> learners) {
-    this(voters, outgoing, learners, unknown(voters, outgoing, learners));
+    this(voters, outgoing, learners, placeholderMembers(voters, outgoing, learners));
   }
 
   /** Creates a membership that is not changing, without addresses and incarnations. */
@@ -95,19 +95,19 @@ public record Membership(
   }
 
   /**
-   * A copy with these voters and learners; known servers keep their incarnations, and their
-   * addresses unless there are new ones.
+   * A copy with these voters and learners. Known servers keep their incarnations, and their
+   * addresses unless overridden.
    *
-   * @param addresses new ones
+   * @param addresses new or changed addresses
    */
   Membership with(
       SortedSet<NodeId> newVoters,
       SortedSet<NodeId> newOutgoing,
       SortedSet<NodeId> newLearners,
       SortedMap<NodeId, String> addresses) {
-    SortedMap<NodeId, Member> known = unknown(newVoters, newOutgoing, newLearners);
-    known.replaceAll((id, nothing) -> {
-      Member member = members.getOrDefault(id, nothing);
+    SortedMap<NodeId, Member> known = placeholderMembers(newVoters, newOutgoing, newLearners);
+    known.replaceAll((id, placeholder) -> {
+      Member member = members.getOrDefault(id, placeholder);
       String address = addresses.getOrDefault(id, member.address());
       return new Member(address, member.incarnation());
     });
@@ -147,7 +147,7 @@ public record Membership(
     return Collections.unmodifiableSortedSet(new TreeSet<>(ids));
   }
 
-  private static SortedMap<NodeId, Member> unknown(
+  private static SortedMap<NodeId, Member> placeholderMembers(
       Collection<NodeId> voters, Collection<NodeId> outgoing, Collection<NodeId> learners) {
     SortedMap<NodeId, Member> members = new TreeMap<>();
     voters.forEach(id -> members.put(id, Member.at("")));

@@ -54,7 +54,7 @@ public record MembershipChange(
   }
 
   /** Why this change is impossible, in one line for the operator; empty if it is possible. */
-  Optional<String> objectionIn(Membership now) {
+  Optional<String> whyInvalid(Membership current) {
     if (voters.isEmpty() && learners.isEmpty() && leaving.isEmpty()) {
       return Optional.of("the membership change names no server");
     }
@@ -64,25 +64,25 @@ public record MembershipChange(
       }
     }
     for (NodeId server : learners.keySet()) {
-      if (now.isVoter(server) || voters.containsKey(server)) {
+      if (current.isVoter(server) || voters.containsKey(server)) {
         return Optional.of(server + " is a voter; remove it before you add it as a learner");
       }
     }
-    return voters.isEmpty() && leaving.containsAll(now.voters())
+    return voters.isEmpty() && leaving.containsAll(current.voters())
         ? Optional.of("the cluster would have no voters")
         : Optional.empty();
   }
 
   /** The membership after this change has ended. */
-  Membership goal(Membership now) {
-    SortedSet<NodeId> goalVoters = new TreeSet<>(now.voters());
+  Membership goal(Membership current) {
+    SortedSet<NodeId> goalVoters = new TreeSet<>(current.voters());
     goalVoters.addAll(voters.keySet());
     goalVoters.removeAll(leaving);
-    SortedSet<NodeId> goalLearners = new TreeSet<>(now.learners());
+    SortedSet<NodeId> goalLearners = new TreeSet<>(current.learners());
     goalLearners.addAll(learners.keySet());
     goalLearners.removeAll(leaving);
     goalLearners.removeAll(goalVoters);
-    return now.with(goalVoters, new TreeSet<>(), goalLearners, addresses());
+    return current.with(goalVoters, new TreeSet<>(), goalLearners, addresses());
   }
 
   /** The addresses of all added servers. */

@@ -32,12 +32,12 @@ public final class MembershipCodec {
   private static void write(Encoder to, Membership membership) {
     to.varint(membership.members().size());
     for (var member : membership.members().entrySet()) {
-      to.text(member.getKey().name()).octet(partsOf(member.getKey(), membership));
-      to.text(member.getValue().address()).varint(member.getValue().incarnation());
+      to.string(member.getKey().name()).octet(roleBitsOf(member.getKey(), membership));
+      to.string(member.getValue().address()).varint(member.getValue().incarnation());
     }
   }
 
-  private static int partsOf(NodeId id, Membership membership) {
+  private static int roleBitsOf(NodeId id, Membership membership) {
     return (membership.voters().contains(id) ? VOTER : 0)
         | (membership.outgoing().contains(id) ? OUTGOING : 0)
         | (membership.learners().contains(id) ? LEARNER : 0);
@@ -51,32 +51,33 @@ public final class MembershipCodec {
   private static Membership read(Decoder from) throws MalformedBytesException {
     int count = from.count();
     SortedMap<NodeId, Member> members = new TreeMap<>();
-    SortedMap<NodeId, Integer> parts = new TreeMap<>();
+    SortedMap<NodeId, Integer> roleBits = new TreeMap<>();
     for (int i = 0; i < count; i++) {
-      NodeId id = new NodeId(from.text());
-      parts.put(id, parts(from));
-      if (members.put(id, new Member(from.text(), from.varint())) != null) {
+      NodeId id = new NodeId(from.string());
+      roleBits.put(id, roleBits(from));
+      if (members.put(id, new Member(from.string(), from.varint())) != null) {
         throw from.malformed("server " + id + " appears twice");
       }
     }
-    SortedSet<NodeId> voters = those(parts, VOTER);
+    SortedSet<NodeId> voters = serversWithRole(roleBits, VOTER);
     if (voters.isEmpty() && count > 0) {
       throw from.malformed("no voters");
     }
-    return new Membership(voters, those(parts, OUTGOING), those(parts, LEARNER), members);
+    return new Membership(
+        voters, serversWithRole(roleBits, OUTGOING), serversWithRole(roleBits, LEARNER), members);
   }
 
-  private static int parts(Decoder from) throws MalformedBytesException {
-    int parts = from.octet();
-    if (parts == 0 || parts > LEARNER + OUTGOING || parts == LEARNER + VOTER) {
-      throw from.malformed("unknown role of a member: " + parts);
+  private static int roleBits(Decoder from) throws MalformedBytesException {
+    int roleBits = from.octet();
+    if (roleBits == 0 || roleBits > LEARNER + OUTGOING || roleBits == LEARNER + VOTER) {
+      throw from.malformed("unknown role of a member: " + roleBits);
     }
-    return parts;
+    return roleBits;
   }
 
-  private static SortedSet<NodeId> those(Map<NodeId, Integer> parts, int part) {
-    SortedSet<NodeId> those = new TreeSet<>(parts.keySet());
-    those.removeIf(id -> (parts.getOrDefault(id, 0) & part) == 0);
-    return those;
+  private static SortedSet<NodeId> serversWithRole(Map<NodeId, Integer> roleBits, int roleBit) {
+    SortedSet<NodeId> serversWithRole = new TreeSet<>(roleBits.keySet());
+    serversWithRole.removeIf(id -> (roleBits.getOrDefault(id, 0) & roleBit) == 0);
+    return serversWithRole;
   }
 }

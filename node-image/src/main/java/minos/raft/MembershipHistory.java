@@ -11,24 +11,26 @@ import minos.bytes.MalformedBytesException;
  * initial one at index 0, or a snapshot's.
  */
 final class MembershipHistory {
-  private record Standing(long index, Membership membership) {}
+  private record IndexedMembership(long index, Membership membership) {}
 
-  private final List<Standing> standing = new ArrayList<>();
+  private final List<IndexedMembership> memberships = new ArrayList<>();
   private final RaftRules rules;
 
   /**
-   * @param index of the last entry that {@code first} covers; 0 for an initial membership
+   * Creates a history with one membership.
+   *
+   * @param index the index of the last entry that {@code first} covers; 0 for an initial membership
    */
   MembershipHistory(long index, Membership first, RaftRules rules) {
     this.rules = rules;
-    standing.add(new Standing(index, first));
+    memberships.add(new IndexedMembership(index, first));
   }
 
   /** Records an appended entry if it contains a membership. */
   void append(Entry entry) {
     if (entry.kind() == Entry.Kind.MEMBERSHIP) {
       Assertion.above(entry.index(), lastIndex(), "memberships must be recorded in log order");
-      standing.add(new Standing(entry.index(), decode(entry)));
+      memberships.add(new IndexedMembership(entry.index(), decode(entry)));
     }
   }
 
@@ -50,42 +52,42 @@ final class MembershipHistory {
   void truncateFrom(long index) {
     while (lastIndex() >= index) {
       Assertion.that(
-          standing.size() > 1, "a committed membership must not be removed", index, lastIndex());
-      standing.removeLast();
+          memberships.size() > 1, "a committed membership must not be removed", index, lastIndex());
+      memberships.removeLast();
     }
   }
 
   /** Removes the memberships that a snapshot up to this index has replaced. */
   void compactTo(long index) {
-    while (standing.size() > 1 && standing.get(1).index() <= index) {
-      standing.removeFirst();
+    while (memberships.size() > 1 && memberships.get(1).index() <= index) {
+      memberships.removeFirst();
     }
   }
 
   /** Replaces the history by the membership of a snapshot. */
   void replaceBy(long index, Membership installed) {
-    standing.clear();
-    standing.add(new Standing(index, installed));
+    memberships.clear();
+    memberships.add(new IndexedMembership(index, installed));
   }
 
   /** The index of the latest membership. */
   long lastIndex() {
-    return standing.getLast().index();
+    return memberships.getLast().index();
   }
 
   /** The membership that the server uses. */
   Membership current(long commitIndex) {
-    int last = standing.size() - 1;
-    while (last > 0 && !rules.usesMembershipAt(standing.get(last).index(), commitIndex)) {
+    int last = memberships.size() - 1;
+    while (last > 0 && !rules.usesMembershipAt(memberships.get(last).index(), commitIndex)) {
       last--;
     }
-    return standing.get(last).membership();
+    return memberships.get(last).membership();
   }
 
   /** The membership that applies at this index, for a snapshot up to there. */
   Membership at(long index) {
-    Standing found = standing.getFirst();
-    for (Standing next : standing) {
+    IndexedMembership found = memberships.getFirst();
+    for (IndexedMembership next : memberships) {
       found = next.index() <= index ? next : found;
     }
     return found.membership();
@@ -94,7 +96,7 @@ final class MembershipHistory {
   /** All members of the latest committed membership and of later ones. */
   SortedSet<NodeId> membersSince(long commitIndex) {
     SortedSet<NodeId> everybody = new TreeSet<>(at(commitIndex).all());
-    for (Standing next : standing) {
+    for (IndexedMembership next : memberships) {
       if (next.index() > commitIndex) {
         everybody.addAll(next.membership().all());
       }

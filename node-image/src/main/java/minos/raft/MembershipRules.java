@@ -37,7 +37,7 @@ public interface MembershipRules {
    * "A server always uses the latest configuration in its log, regardless of whether the entry is
    * committed" (§6).
    *
-   * @param index of the entry that holds the configuration
+   * @param index the index of the entry that holds the configuration
    */
   default boolean usesMembershipAt(long index, long commitIndex) {
     return true;
@@ -61,11 +61,11 @@ public interface MembershipRules {
   }
 
   /**
-   * Whether a new server has caught up and may vote. Replication goes in rounds, each over the
-   * entries that the log held at its beginning. "If the last round lasts less than an election
-   * timeout, then the leader adds the new server to the cluster" (dissertation §4.2.1).
+   * Whether a new server has caught up and may vote. Replication goes in rounds; each round covers
+   * the entries that the log held when the round began. "If the last round lasts less than an
+   * election timeout, then the leader adds the new server to the cluster" (dissertation §4.2.1).
    *
-   * @param rounds that have ended
+   * @param rounds the number of completed rounds
    */
   default boolean isCaughtUp(int rounds, long lastRoundNanos, long electionTimeoutNanos) {
     return rounds > 0 && lastRoundNanos < electionTimeoutNanos;

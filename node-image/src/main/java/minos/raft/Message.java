@@ -34,7 +34,7 @@ public sealed interface Message {
    * AppendEntries (figure 2), also the heartbeat.
    *
    * @param previous the entry before {@code entries}
-   * @param commitIndex of the leader
+   * @param commitIndex the leader's commit index
    * @param round the leader's newest read round (see {@link LinearizableReads}); echoed in the
    *     reply
    */
@@ -62,12 +62,12 @@ public sealed interface Message {
       implements Message {}
 
   /**
-   * Asks for the next chunk of a snapshot. A follower that has all of it, or that needs none,
-   * answers with an {@link AppendReply} that matches at the snapshot's last entry.
+   * Asks for the next chunk of a snapshot. A follower that has the whole snapshot, or does not need
+   * it, instead sends an {@link AppendReply} that matches at the snapshot's last entry.
    *
-   * @param snapshot last entry of the snapshot
-   * @param nextOffset of the next chunk
-   * @param round of the request, or 0 if this answers none
+   * @param snapshot the last entry of the snapshot
+   * @param nextOffset the offset of the next chunk
+   * @param round the round of the request, or 0 if this reply answers no request
    */
   record InstallReply(long term, EntryId snapshot, long nextOffset, long round)
       implements Response {}
@@ -83,8 +83,8 @@ public sealed interface Message {
   /**
    * The answer with a read index.
    *
-   * @param granted whether the sender leads, which it has confirmed since the request
-   * @param index every operation that was answered before the request is at or below it
+   * @param granted whether the sender has confirmed its leadership since the request
+   * @param index the read index, which covers every operation that was answered before the request
    */
   record ReadIndexReply(long term, long id, boolean granted, long index) implements Response {}
 

@@ -2,17 +2,17 @@ package minos.raft;
 
 /** A snapshot that a leader is sending to one follower, one chunk at a time. */
 final class OutgoingSnapshot {
-  private final SnapshotMetadata mark;
+  private final SnapshotMetadata metadata;
   private long offset;
   private long sentNanos;
-  private boolean waiting;
+  private boolean awaitsAck;
 
-  OutgoingSnapshot(SnapshotMetadata mark) {
-    this.mark = mark;
+  OutgoingSnapshot(SnapshotMetadata metadata) {
+    this.metadata = metadata;
   }
 
-  SnapshotMetadata mark() {
-    return mark;
+  SnapshotMetadata metadata() {
+    return metadata;
   }
 
   /** The offset of the chunk that is being sent or not acknowledged yet. */
@@ -21,12 +21,12 @@ final class OutgoingSnapshot {
   }
 
   /** Whether to send the current chunk: it was not sent yet, or its acknowledgement is overdue. */
-  boolean isDue(long nowNanos, long patienceNanos, SnapshotRules rules) {
-    return !waiting || (nowNanos - sentNanos >= patienceNanos && rules.retriesChunks());
+  boolean isDue(long nowNanos, long retryTimeoutNanos, SnapshotRules rules) {
+    return !awaitsAck || (nowNanos - sentNanos >= retryTimeoutNanos && rules.retriesChunks());
   }
 
-  void sent(long nowNanos) {
-    waiting = true;
+  void onChunkSent(long nowNanos) {
+    awaitsAck = true;
     sentNanos = nowNanos;
   }
 
@@ -35,10 +35,10 @@ final class OutgoingSnapshot {
    * be late: it counts only after the time in which the current chunk should have been
    * acknowledged.
    */
-  void chunkRequested(long nextOffset, long nowNanos, long answeredNanos, SnapshotRules rules) {
-    if (nextOffset > offset || (nowNanos - sentNanos >= answeredNanos && rules.retriesChunks())) {
+  void chunkRequested(long nextOffset, long nowNanos, long ackTimeoutNanos, SnapshotRules rules) {
+    if (nextOffset > offset || (nowNanos - sentNanos >= ackTimeoutNanos && rules.retriesChunks())) {
       offset = nextOffset;
-      waiting = false;
+      awaitsAck = false;
     }
   }
 }

@@ -21,8 +21,8 @@ final class PendingProposals {
     waiting.addLast(new Waiting(entry, request));
   }
 
-  /** The request that created this entry (same term and index), if any. */
-  OptionalLong take(EntryId applied) {
+  /** Removes and returns the request that created this entry (same term and index), if any. */
+  OptionalLong removeRequestFor(EntryId applied) {
     if (waiting.isEmpty() || !waiting.getFirst().entry().equals(applied)) {
       Assertion.that(
           waiting.isEmpty() || waiting.getFirst().entry().index() > applied.index(),

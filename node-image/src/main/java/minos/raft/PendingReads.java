@@ -23,39 +23,39 @@ final class PendingReads {
     record Other(NodeId server, long id) implements Reader {}
   }
 
-  private final Deque<Reader> gathering = new ArrayDeque<>();
-  private List<Reader> underWay = List.of();
+  private final Deque<Reader> queued = new ArrayDeque<>();
+  private List<Reader> inActiveRound = List.of();
   private long round;
-  private long roundUnderWay;
+  private long activeRound;
   private long readIndex;
 
   void add(Reader reader) {
-    gathering.addLast(reader);
+    queued.addLast(reader);
   }
 
   /** Whether any reads belong to no round yet. */
   boolean isAnyWaiting() {
-    return !gathering.isEmpty();
+    return !queued.isEmpty();
   }
 
   boolean mayBeginRound() {
-    return underWay.isEmpty() && !gathering.isEmpty();
+    return inActiveRound.isEmpty() && !queued.isEmpty();
   }
 
-  boolean isRoundUnderWay() {
-    return !underWay.isEmpty();
+  boolean hasActiveRound() {
+    return !inActiveRound.isEmpty();
   }
 
   /**
    * Begins a round for all waiting reads.
    *
-   * @param commitIndex every operation that was answered before is at or below it
+   * @param commitIndex becomes the read index; it covers every operation that was already answered
    */
   void beginRound(long commitIndex) {
     Assertion.that(mayBeginRound(), "only one round of heartbeats for reads may be in progress");
-    roundUnderWay = ++round;
+    activeRound = ++round;
     readIndex = commitIndex;
-    underWay = takeGathered();
+    inActiveRound = drainQueued();
   }
 
   /** Begins a round without reads, for the lease or for detecting lost logs. */
@@ -69,8 +69,8 @@ final class PendingReads {
   }
 
   /** The number of the round that must be confirmed before reads can be answered. */
-  long roundUnderWay() {
-    return roundUnderWay;
+  long activeRound() {
+    return activeRound;
   }
 
   /** The read index of the current round. */
@@ -80,23 +80,23 @@ final class PendingReads {
 
   /** Ends the current round, which a majority has confirmed. */
   List<Reader> endRound() {
-    Assertion.that(isRoundUnderWay(), "a confirmed read round must be in progress");
-    List<Reader> confirmed = underWay;
-    underWay = List.of();
+    Assertion.that(hasActiveRound(), "a confirmed read round must be in progress");
+    List<Reader> confirmed = inActiveRound;
+    inActiveRound = List.of();
     return confirmed;
   }
 
   /** Removes and returns the reads that belong to no round yet. */
-  List<Reader> takeGathered() {
-    List<Reader> gathered = List.copyOf(gathering);
-    gathering.clear();
+  List<Reader> drainQueued() {
+    List<Reader> gathered = List.copyOf(queued);
+    queued.clear();
     return gathered;
   }
 
   void rejectAll(Consumer<Reader> reject) {
-    underWay.forEach(reject);
-    gathering.forEach(reject);
-    underWay = List.of();
-    gathering.clear();
+    inActiveRound.forEach(reject);
+    queued.forEach(reject);
+    inActiveRound = List.of();
+    queued.clear();
   }
 }

@@ -14,32 +14,34 @@ import java.util.function.ToLongFunction;
  * of the old and one of the new voters (§6).
  */
 final class Quorum {
-  private final List<NodeId[]> voters = new ArrayList<>();
+  private final List<NodeId[]> electionGroups = new ArrayList<>();
 
   /**
    * The servers whose copies count for commits: the voters, unless {@link RaftRules} are flawed.
    */
-  private final List<NodeId[]> holders = new ArrayList<>();
+  private final List<NodeId[]> commitGroups = new ArrayList<>();
 
   private final RaftRules rules;
   private final NodeId self;
   private final Predicate<NodeId> reachable;
 
   /**
-   * @param reachable whether the leader has heard from a server recently; true on servers that do
-   *     not lead
+   * Creates the quorum rule for a membership.
+   *
+   * @param reachable whether the leader has heard from a server recently; always true on
+   *     non-leaders
    */
   Quorum(Membership membership, RaftRules rules, NodeId self, Predicate<NodeId> reachable) {
     this.rules = rules;
     this.self = self;
     this.reachable = reachable;
-    for (SortedSet<NodeId> set : rules.voterGroups(membership.voters(), membership.outgoing())) {
-      voters.add(set.toArray(NodeId[]::new));
-      SortedSet<NodeId> holding = new TreeSet<>(set);
+    for (SortedSet<NodeId> group : rules.voterGroups(membership.voters(), membership.outgoing())) {
+      electionGroups.add(group.toArray(NodeId[]::new));
+      SortedSet<NodeId> commitGroup = new TreeSet<>(group);
       if (!membership.learners().isEmpty() && rules.countsLearners()) {
-        holding.addAll(membership.learners());
+        commitGroup.addAll(membership.learners());
       }
-      holders.add(holding.toArray(NodeId[]::new));
+      commitGroups.add(commitGroup.toArray(NodeId[]::new));
     }
   }
 
@@ -48,13 +50,13 @@ final class Quorum {
    *
    * @param votes how many votes of a server count
    */
-  boolean elects(ToIntFunction<NodeId> votes) {
-    for (NodeId[] set : voters) {
+  boolean winsElection(ToIntFunction<NodeId> votes) {
+    for (NodeId[] group : electionGroups) {
       int sum = 0;
-      for (NodeId voter : set) {
+      for (NodeId voter : group) {
         sum += votes.applyAsInt(voter);
       }
-      if (sum < quorum(set)) {
+      if (sum < quorumSize(group)) {
         return false;
       }
     }
@@ -62,9 +64,9 @@ final class Quorum {
   }
 
   /** Whether these servers' answers prove that this server still leads. */
-  boolean confirms(Predicate<NodeId> confirming) {
-    for (NodeId[] set : holders) {
-      if (!rules.isConfirmedLeader(count(set, confirming), quorum(set))) {
+  boolean confirmsLeadership(Predicate<NodeId> confirming) {
+    for (NodeId[] group : commitGroups) {
+      if (!rules.isConfirmedLeader(count(group, confirming), quorumSize(group))) {
         return false;
       }
     }
@@ -74,38 +76,38 @@ final class Quorum {
   /**
    * The highest value that a majority has reached.
    *
-   * @param selfTimes how often this server itself counts if it is a voter
+   * @param selfWeight how often this server itself counts if it is a voter
    */
-  long highestReached(int selfTimes, ToLongFunction<NodeId> value) {
+  long highestReached(int selfWeight, ToLongFunction<NodeId> value) {
     long highest = Long.MAX_VALUE;
-    for (NodeId[] set : holders) {
-      highest = Math.min(highest, highestReached(set, selfTimes, value));
+    for (NodeId[] group : commitGroups) {
+      highest = Math.min(highest, highestReached(group, selfWeight, value));
     }
     return highest;
   }
 
-  private long highestReached(NodeId[] set, int selfTimes, ToLongFunction<NodeId> value) {
-    long[] values = new long[set.length + selfTimes];
+  private long highestReached(NodeId[] group, int selfWeight, ToLongFunction<NodeId> value) {
+    long[] values = new long[group.length + selfWeight];
     int count = 0;
-    for (NodeId voter : set) {
-      int times = voter.equals(self) ? selfTimes : 1;
+    for (NodeId voter : group) {
+      int times = voter.equals(self) ? selfWeight : 1;
       Arrays.fill(values, count, count + times, value.applyAsLong(voter));
       count += times;
     }
-    int quorum = quorum(set);
-    Assertion.atMost(quorum, count, "a quorum must not be larger than the cluster");
+    int quorumSize = quorumSize(group);
+    Assertion.atMost(quorumSize, count, "a quorum must not be larger than the cluster");
     Arrays.sort(values, 0, count);
-    return values[count - quorum];
+    return values[count - quorumSize];
   }
 
-  private int quorum(NodeId[] set) {
-    return rules.quorum(set.length, count(set, reachable));
+  private int quorumSize(NodeId[] group) {
+    return rules.quorum(group.length, count(group, reachable));
   }
 
-  private static int count(NodeId[] set, Predicate<NodeId> which) {
+  private static int count(NodeId[] group, Predicate<NodeId> isIncluded) {
     int count = 0;
-    for (NodeId voter : set) {
-      if (which.test(voter)) {
+    for (NodeId voter : group) {
+      if (isIncluded.test(voter)) {
         count++;
       }
     }

@@ -6,13 +6,15 @@ import java.util.OptionalDouble;
 /**
  * Fixed settings of a server.
  *
- * @param incarnation the number that this server drew when it first started on its disk; {@link
- *     Member#UNKNOWN} if nobody checks it
- * @param initial the members of a new cluster, the same on all of them; {@link Membership#EMPTY}
- *     for a server that is to join a cluster. A membership in the log takes precedence
- * @param seed of this server's election timeouts
+ * @param incarnation the random number that this server drew when it first started on its disk;
+ *     {@link Member#UNKNOWN} if it is not checked
+ * @param initial the members of a new cluster, the same on all its servers; {@link
+ *     Membership#EMPTY} for a server that is to join a cluster. A membership in the log takes
+ *     precedence
+ * @param seed the random seed for this server's election timeouts
  * @param leaseDrift how much faster one server's monotonic clock may run than another's (0.01 is 1
- *     %); if present, leaders answer reads by {@link LeaderLease}. Must be the same on all servers
+ *     %); if present, leaders serve reads from a {@link LeaderLease}. Must be the same on all
+ *     servers
  * @param compaction when to take snapshots, and how much log to keep
  */
 public record RaftConfig(
@@ -34,11 +36,12 @@ public record RaftConfig(
   /**
    * How a leader sends entries to a follower.
    *
-   * @param maxBytes limit for the entries of one {@link Message.AppendRequest}, payload plus 32
-   *     bytes each; a single larger entry is sent alone
-   * @param windowBytes limit for unacknowledged entries of one follower, counted in the same way
-   * @param savesMessages whether a leader saves messages: entries replace heartbeats and, after a
-   *     rejection, probes
+   * @param maxBytes the size limit for the entries of one {@link Message.AppendRequest}, payload
+   *     plus 32 bytes each; a single larger entry is sent alone
+   * @param windowBytes the size limit for unacknowledged entries of one follower, counted in the
+   *     same way
+   * @param savesMessages whether a leader sends fewer messages: batches of entries double as
+   *     heartbeats and, after a rejection, as probes
    */
   public record Batching(int maxBytes, int windowBytes, boolean savesMessages) {
     public Batching {
@@ -79,7 +82,7 @@ public record RaftConfig(
 
   /** Creates settings with the usual timeouts. */
   public static RaftConfig of(NodeId self, List<NodeId> servers, long seed) {
-    return new RaftConfig(self, servers, RaftTimeouts.USUAL, 1 << 20, seed);
+    return new RaftConfig(self, servers, RaftTimeouts.DEFAULT, 1 << 20, seed);
   }
 
   /** Whether disks may be wiped, so that incarnations must be checked. */

@@ -31,8 +31,10 @@ public final class RaftCore {
   private final NonMemberFilter nonMembers;
 
   /**
-   * @param durable what the disk holds
-   * @param nowNanos current time of the monotonic clock; the first election timeout starts here
+   * Creates a server from its recovered state.
+   *
+   * @param durable the state on disk
+   * @param nowNanos the current time of the monotonic clock; the first election timeout starts here
    */
   public RaftCore(RaftConfig config, RecoveredState durable, RaftRules rules, long nowNanos) {
     server = new ServerState(config, durable, rules, nowNanos);
@@ -62,8 +64,8 @@ public final class RaftCore {
   }
 
   /**
-   * Handles several events in this order. A leader appends, sends and counts once after the last of
-   * them.
+   * Handles several events in order. A leader writes, sends and commits entries only once, after
+   * the last event.
    */
   public void step(List<Event> events, Consumer<Effect> effects) {
     server.emitTo(effects);
@@ -76,14 +78,14 @@ public final class RaftCore {
     awaitingLeader.resumeAll(replication, transfers.isInProgress());
     handlingStepDown(() -> server.leaderState().ifPresent(this::lead));
     server.writeAppended();
-    transfers.answer();
+    transfers.answerOperator();
     compaction.advance();
   }
 
   /** Runs an action, and handles the step-down if the action ends this server's leadership. */
-  private void handlingStepDown(Runnable something) {
+  private void handlingStepDown(Runnable action) {
     Optional<LeaderState> before = server.leaderState();
-    something.run();
+    action.run();
     if (before.isPresent() && server.leaderState().isEmpty()) {
       onStepDown(before.get());
     }
@@ -100,36 +102,38 @@ public final class RaftCore {
         });
   }
 
-  private void onStepDown(LeaderState ended) {
+  private void onStepDown(LeaderState oldLeadership) {
     election.restartTimer();
-    transfers.onStepDown(ended.term());
-    if (ended.term() != server.term() && server.rules().leadsIn(server.term(), ended.term())) {
-      replication.sendInNewTerm(ended);
+    transfers.onStepDown(oldLeadership.term());
+    if (oldLeadership.term() != server.term()
+        && server.rules().leadsIn(server.term(), oldLeadership.term())) {
+      replication.sendInNewTerm(oldLeadership);
     }
   }
 
   private void dispatch(Event event) {
     switch (event) {
       case Event.Tick(long nowNanos) -> {
-        server.passTimeTo(nowNanos);
+        server.advanceTimeTo(nowNanos);
         awaitingLeader.onTick();
         server.leaderState().ifPresentOrElse(replication::onTick, election::onTick);
       }
       case Event.Received(NodeId from, long incarnation, Message message) ->
           receive(from, incarnation, message);
       case Event.Persisted(long write) -> server.writes().onPersisted(write);
-      case Event.SnapshotTaken(SnapshotMetadata mark, long bytes) ->
-          compaction.onTaken(mark, bytes);
-      case Event.SnapshotGivenUp(SnapshotMetadata mark, String why) -> compaction.onGivenUp(mark);
+      case Event.SnapshotTaken(SnapshotMetadata metadata, long bytes) ->
+          compaction.onTaken(metadata, bytes);
+      case Event.SnapshotGivenUp(SnapshotMetadata metadata, String why) ->
+          compaction.onGivenUp(metadata);
       case Event.ChunksLost(EntryId snapshot, String why) -> snapshots.onLost(snapshot);
       case Event.ChunkStored(EntryId snapshot, long next) -> snapshots.onStored(snapshot, next);
-      case Event.SnapshotReceived(SnapshotMetadata mark, long bytes) ->
-          snapshots.onReceived(mark, bytes);
+      case Event.SnapshotReceived(SnapshotMetadata metadata, long bytes) ->
+          snapshots.onReceived(metadata, bytes);
       case Event.SpaceChanged(DiskSpace space) -> fullDisk.onChange(space);
       case Event.Proposed(long request, Payload command) -> propose(request, command);
       case Event.ReadRequested(long request, boolean anywhere) -> read(request, anywhere);
       case Event.MembershipProposed(long request, MembershipChange change) ->
-          change(request, change);
+          changeMembership(request, change);
       case Event.TransferRequested(long request, Optional<NodeId> target) ->
           transfer(request, target);
     }
@@ -148,11 +152,11 @@ public final class RaftCore {
     } else if (server.rules().asksLeaderBeforeItReads(server.role())) {
       awaitingLeader.read(request, anywhere);
     } else {
-      reads.serveHere(request);
+      reads.serveLocally(request);
     }
   }
 
-  private void change(long request, MembershipChange change) {
+  private void changeMembership(long request, MembershipChange change) {
     leaderStateUnlessTransferring()
         .ifPresentOrElse(
             leadership -> reconfiguration.propose(leadership, request, change),
@@ -182,7 +186,7 @@ public final class RaftCore {
   private void lead(LeaderState leadership) {
     snapshots.sendChunks(leadership);
     replication.sendNewEntries(leadership);
-    commitIndex.countReplicas(leadership);
+    commitIndex.advanceOnLeader(leadership);
     reconfiguration.advance(leadership);
     if (server.leaderState().isPresent()) {
       replication.sendNewEntries(
@@ -208,10 +212,10 @@ public final class RaftCore {
       server
           .leaderState()
           .flatMap(leadership -> leadership.progressOf(from))
-          .ifPresent(f -> f.incarnationKnown(incarnation));
+          .ifPresent(f -> f.setIncarnation(incarnation));
     }
     if (server.rules().stepsDown(isResponse, message.term(), server.term())) {
-      server.becomeFollower(message.term(), leaderBy(from, message));
+      server.becomeFollower(message.term(), impliedLeader(from, message));
     }
     switch (message) {
       case Message.PreVoteRequest request -> election.onPreVoteRequest(from, request);
@@ -224,7 +228,7 @@ public final class RaftCore {
               .leaderState()
               .ifPresent(leadership -> replication.onReply(leadership, from, reply));
       case Message.InstallRequest request -> {
-        if (follows(from, request)) {
+        if (tryAcceptLeader(from, request)) {
           snapshots.onRequest(from, request);
         }
       }
@@ -236,39 +240,42 @@ public final class RaftCore {
     }
   }
 
-  private static Optional<NodeId> leaderBy(NodeId from, Message message) {
+  private static Optional<NodeId> impliedLeader(NodeId from, Message message) {
     boolean leads =
         message instanceof Message.AppendRequest || message instanceof Message.InstallRequest;
     return leads ? Optional.of(from) : Optional.empty();
   }
 
   private void onAppendRequest(NodeId from, Message.AppendRequest request) {
-    if (!follows(from, request) || !fullDisk.accepts(request)) {
+    if (!tryAcceptLeader(from, request) || !fullDisk.accepts(request)) {
       return; // a leader of this term sends it again
     }
-    long agreed = appendEntries.onRequest(from, request);
-    if (agreed >= 0) {
-      commitIndex.onLeaderCommit(request.commitIndex(), agreed);
+    long matchIndex = appendEntries.onRequest(from, request);
+    if (matchIndex >= 0) {
+      commitIndex.onLeaderCommit(request.commitIndex(), matchIndex);
     } else {
       snapshots.onGap(from);
     }
   }
 
-  /** Follows the sender of a request, and returns true; or refuses it, because its term is over. */
-  private boolean follows(NodeId from, Message request) {
+  /**
+   * Accepts the sender of a request as leader and returns true; or rejects the request because its
+   * term is stale, and returns false.
+   */
+  private boolean tryAcceptLeader(NodeId from, Message request) {
     if (!server.rules().recognizesLeader(server.role(), request.term(), server.term())) {
-      appendEntries.refuse(from);
+      appendEntries.rejectStale(from);
       return false;
     }
-    election.onLeader(from);
+    election.onLeaderMessage(from);
     return true;
   }
 
   /** The time at which the next {@link Event.Tick} is needed; earlier ticks do no harm. */
   public long nextDeadlineNanos() {
-    long inOffice =
+    long roleDeadline =
         server.role() == Role.LEADER ? replication.deadline() : election.electionDeadline();
-    return Math.min(inOffice, awaitingLeader.deadline());
+    return Math.min(roleDeadline, awaitingLeader.deadline());
   }
 
   /** Index of the first entry in the log; one after the last index if the log is empty. */
@@ -311,8 +318,8 @@ public final class RaftCore {
   /**
    * A server's view of the cluster.
    *
-   * @param leader of the current term, if known
-   * @param membership in use, committed or not
+   * @param leader the leader of the current term, if known
+   * @param membership the membership in use, committed or not
    */
   public record Status(
       NodeId self,
@@ -326,8 +333,9 @@ public final class RaftCore {
   /**
    * The entries that a server has.
    *
-   * @param snapshotIndex of the last entry in the newest durable snapshot, 0 without one
-   * @param firstIndex of the log; only the snapshot holds earlier entries
+   * @param snapshotIndex the index of the last entry in the newest durable snapshot; 0 without a
+   *     snapshot
+   * @param firstIndex the first index in the log; only the snapshot holds earlier entries
    */
   public record LogExtent(long snapshotIndex, long firstIndex, long lastIndex) {}
 }

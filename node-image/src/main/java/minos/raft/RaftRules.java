@@ -22,8 +22,8 @@ public interface RaftRules
    * How many servers are a majority: "a majority of the servers in the full cluster" (§5.2), that
    * is more than half, however few of them are reachable.
    *
-   * @param reachable servers that a leader has heard from recently, itself included; all of them on
-   *     other servers
+   * @param reachable the number of servers that a leader has heard from recently, itself included;
+   *     on a non-leader, all servers
    */
   default int quorum(int servers, int reachable) {
     return servers / 2 + 1;
@@ -175,10 +175,10 @@ public interface RaftRules
   }
 
   /**
-   * The time that timers and leases use: a monotonic clock, which nobody can set. Called by the
+   * The time that timers and leases use: a monotonic clock, which cannot be set. Called by the
    * driver, since the core has no clock.
    *
-   * @param wallNanos since 1970
+   * @param wallNanos the wall-clock time since 1970
    */
   default long timeNanos(long monotonicNanos, long wallNanos) {
     return monotonicNanos;

@@ -20,27 +20,27 @@ import java.util.function.LongFunction;
 record Reconfiguration(
     ServerState server, RaftRules rules, LogReplication replication, LeadershipTransfer transfers) {
   /** A new server that is silent for this many election timeouts is considered down. */
-  private static final int SILENCE_MAX = 10;
+  private static final int SILENT_TIMEOUTS_MAX = 10;
 
   /**
    * Handles an operator's request for a change; the answer comes when the change is complete or has
    * failed. A request for the change in progress gets that change's answer.
    */
-  void propose(LeaderState leadership, long request, MembershipChange wanted) {
-    Optional<String> objection = wanted.objectionIn(server.membership());
-    if (objection.isPresent()) {
-      server.emit(new Effect.Decline(request, objection.get()));
+  void propose(LeaderState leadership, long request, MembershipChange requested) {
+    Optional<String> error = requested.whyInvalid(server.membership());
+    if (error.isPresent()) {
+      server.emit(new Effect.Decline(request, error.get()));
     } else if (!rules.mayChangeMembership(server.commitIndex(), leadership.firstIndex())) {
       server.emit(
           new Effect.Reject(request, Optional.empty())); // possible soon: the client retries
-    } else if (isRequestFor(leadership, wanted)) {
+    } else if (isRequestFor(leadership, requested)) {
       leadership.change().orElseThrow().requests().add(request);
     } else if (rules.mayBeginChange(isInProgress(leadership))) {
       leadership
           .change()
           .ifPresent(
               old -> answer(old, superseded -> new Effect.Abandon(superseded, server.leader())));
-      leadership.begin(new PendingMembershipChange(request, wanted, server.membership()));
+      leadership.beginChange(new PendingMembershipChange(request, requested, server.membership()));
     } else if (leadership.change().isPresent()) {
       server.emit(new Effect.Decline(request, "another membership change is in progress"));
     } else {
@@ -48,8 +48,8 @@ record Reconfiguration(
     }
   }
 
-  private static boolean isRequestFor(LeaderState leadership, MembershipChange wanted) {
-    return leadership.change().filter(change -> change.wanted().equals(wanted)).isPresent();
+  private static boolean isRequestFor(LeaderState leadership, MembershipChange requested) {
+    return leadership.change().filter(change -> change.wanted().equals(requested)).isPresent();
   }
 
   private void answer(PendingMembershipChange change, LongFunction<Effect> answer) {
@@ -65,7 +65,8 @@ record Reconfiguration(
   /** Records the incarnations of the first members, before any other entry is appended. */
   void recordFirstMembers(LeaderState leadership) {
     if (server.log().lastIndex() == 0) {
-      withMissingIncarnations(leadership).ifPresent(founders -> append(leadership, founders));
+      withMissingIncarnations(leadership)
+          .ifPresent(initialMembers -> append(leadership, initialMembers));
     }
   }
 
@@ -84,9 +85,9 @@ record Reconfiguration(
       stepDown(leadership);
       return;
     }
-    Optional<Membership> named = withMissingIncarnations(leadership);
-    if (named.isPresent()) {
-      append(leadership, named.get());
+    Optional<Membership> updated = withMissingIncarnations(leadership);
+    if (updated.isPresent()) {
+      append(leadership, updated.get());
     } else {
       leadership.change().ifPresent(change -> takeNextStep(leadership, change));
     }
@@ -108,50 +109,52 @@ record Reconfiguration(
   }
 
   private void takeNextStep(LeaderState leadership, PendingMembershipChange change) {
-    Membership now = server.membership();
-    Membership goal = change.wanted().goal(now);
-    if (goal.equals(now)) {
+    Membership current = server.membership();
+    Membership goal = change.wanted().goal(current);
+    if (goal.equals(current)) {
       finish(leadership, change);
       return;
     }
     SortedSet<NodeId> joining = new TreeSet<>(goal.voters());
-    joining.removeAll(now.voters());
-    if (!now.learners().containsAll(joining)) {
-      append(leadership, learning(now, joining, change));
-    } else if (goal.voters().equals(now.voters())) {
+    joining.removeAll(current.voters());
+    if (!current.learners().containsAll(joining)) {
+      append(leadership, withLearners(current, joining, change));
+    } else if (goal.voters().equals(current.voters())) {
       append(leadership, goal);
-    } else if (haveCaughtUp(leadership, change, joining)) {
+    } else if (updateCatchUp(leadership, change, joining)) {
       append(
           leadership,
-          now.with(goal.voters(), now.voters(), goal.learners(), change.wanted().addresses()));
+          current.with(
+              goal.voters(), current.voters(), goal.learners(), change.wanted().addresses()));
     } else {
       abortIfTooSlow(leadership, change, joining);
     }
   }
 
-  private static Membership learning(
-      Membership now, SortedSet<NodeId> joining, PendingMembershipChange change) {
-    SortedSet<NodeId> learners = new TreeSet<>(now.learners());
+  private static Membership withLearners(
+      Membership current, SortedSet<NodeId> joining, PendingMembershipChange change) {
+    SortedSet<NodeId> learners = new TreeSet<>(current.learners());
     learners.addAll(joining);
-    return now.with(now.voters(), now.outgoing(), learners, change.wanted().addresses());
+    return current.with(
+        current.voters(), current.outgoing(), learners, change.wanted().addresses());
   }
 
   private static Membership withoutOutgoing(Membership joint) {
     return joint.with(joint.voters(), new TreeSet<>(), joint.learners(), new TreeMap<>());
   }
 
-  private boolean haveCaughtUp(
+  private boolean updateCatchUp(
       LeaderState leadership, PendingMembershipChange change, SortedSet<NodeId> joining) {
-    boolean all = true;
+    boolean allCaughtUp = true;
     for (NodeId id : joining) {
       LearnerCatchUp catchUp = catchUp(change, id);
       catchUp.observe(
-          follower(leadership, id).match(), server.log().lastIndex(), server.nowNanos());
-      all &=
+          follower(leadership, id).matchIndex(), server.log().lastIndex(), server.nowNanos());
+      allCaughtUp &=
           rules.isCaughtUp(
               catchUp.rounds(), catchUp.lastRoundNanos(), server.minElectionTimeoutNanos());
     }
-    return all;
+    return allCaughtUp;
   }
 
   /** The progress of a new server; recording starts with the first call. */
@@ -171,8 +174,8 @@ record Reconfiguration(
   private void abortIfTooSlow(
       LeaderState leadership, PendingMembershipChange change, SortedSet<NodeId> joining) {
     for (NodeId id : joining) {
-      long silent = server.nowNanos() - follower(leadership, id).lastHeardNanos();
-      if (silent >= SILENCE_MAX * server.maxElectionTimeoutNanos()) {
+      long silentNanos = server.nowNanos() - follower(leadership, id).lastHeardNanos();
+      if (silentNanos >= SILENT_TIMEOUTS_MAX * server.maxElectionTimeoutNanos()) {
         abort(leadership, change, id + " does not answer");
         return;
       }
@@ -184,11 +187,12 @@ record Reconfiguration(
   }
 
   private void abort(LeaderState leadership, PendingMembershipChange change, String why) {
-    Membership now = server.membership();
-    SortedSet<NodeId> learners = new TreeSet<>(now.learners());
+    Membership current = server.membership();
+    SortedSet<NodeId> learners = new TreeSet<>(current.learners());
     learners.retainAll(change.before().learners());
     leadership.endChange();
-    append(leadership, now.with(now.voters(), now.outgoing(), learners, new TreeMap<>()));
+    append(
+        leadership, current.with(current.voters(), current.outgoing(), learners, new TreeMap<>()));
     answer(change, request -> new Effect.Decline(request, why));
   }
 
@@ -197,27 +201,27 @@ record Reconfiguration(
    * required one is still unknown.
    */
   private Optional<Membership> withMissingIncarnations(LeaderState leadership) {
-    Membership now = server.membership();
-    if (now.hasAllIncarnations()) {
+    Membership current = server.membership();
+    if (current.hasAllIncarnations()) {
       return Optional.empty();
     }
-    SortedMap<NodeId, Long> met = new TreeMap<>();
-    boolean allMet = true;
-    boolean learnersMet = true;
-    for (NodeId id : now.all()) {
-      if (now.incarnationOf(id) == Member.UNKNOWN) {
-        long incarnation = incarnationMet(leadership, id);
-        met.put(id, incarnation);
-        allMet &= incarnation != Member.UNKNOWN;
-        learnersMet &= incarnation != Member.UNKNOWN || !now.learners().contains(id);
+    SortedMap<NodeId, Long> observedIncarnations = new TreeMap<>();
+    boolean allKnown = true;
+    boolean learnersKnown = true;
+    for (NodeId id : current.all()) {
+      if (current.incarnationOf(id) == Member.UNKNOWN) {
+        long incarnation = observedIncarnation(leadership, id);
+        observedIncarnations.put(id, incarnation);
+        allKnown &= incarnation != Member.UNKNOWN;
+        learnersKnown &= incarnation != Member.UNKNOWN || !current.learners().contains(id);
       }
     }
-    Membership named = now.withIncarnations(met);
-    boolean due = allMet || (leadership.change().isPresent() && learnersMet);
-    return due && !named.equals(now) ? Optional.of(named) : Optional.empty();
+    Membership updated = current.withIncarnations(observedIncarnations);
+    boolean due = allKnown || (leadership.change().isPresent() && learnersKnown);
+    return due && !updated.equals(current) ? Optional.of(updated) : Optional.empty();
   }
 
-  private long incarnationMet(LeaderState leadership, NodeId id) {
+  private long observedIncarnation(LeaderState leadership, NodeId id) {
     return id.equals(server.self())
         ? server.config().incarnation()
         : follower(leadership, id).incarnation();

@@ -57,8 +57,8 @@ public interface ReplicationRules {
    * "If the follower does not find an entry in its log with the same index and term, then it
    * refuses the new entries" (§5.3).
    *
-   * @param ownTerm of the follower's entry at the index of {@code previous}
-   * @param lastTerm of the follower's last entry, wherever that is
+   * @param ownTerm the term of the follower's entry at the index of {@code previous}
+   * @param lastTerm the term of the follower's last entry, whatever its index
    */
   default boolean isConsistent(EntryId previous, long ownTerm, long lastTerm) {
     return previous.term() == ownTerm;
@@ -137,10 +137,11 @@ public interface ReplicationRules {
   }
 
   /**
-   * "If leaderCommit > commitIndex, set commitIndex = min(leaderCommit, index of last new entry)"
-   * (figure 2).
+   * "If leaderCommit &gt; commitIndex, set commitIndex = min(leaderCommit, index of last new
+   * entry)" (figure 2).
    *
-   * @param lastIndex of the follower's own log, whose end may differ from the leader's
+   * @param lastIndex the last index of the follower's own log, whose end may differ from the
+   *     leader's
    */
   default long followerCommit(
       long commitIndex, long leaderCommit, long lastNewIndex, long lastIndex) {

@@ -22,28 +22,29 @@ final class RequestsAwaitingLeader {
   /**
    * A held request.
    *
-   * @param command to be proposed; empty for a read
+   * @param command the command to propose; empty for a read
    * @param anywhere whether this server may answer the read itself
-   * @param untilNanos when it is rejected
+   * @param deadlineNanos the time at which the request is rejected
    */
-  private record Held(long request, Optional<Payload> command, boolean anywhere, long untilNanos) {
+  private record HeldRequest(
+      long request, Optional<Payload> command, boolean anywhere, long deadlineNanos) {
     long bytes() {
       return command.map(payload -> (long) payload.size()).orElse(0L);
     }
   }
 
   /** Reads that wait for one read index from the leader. */
-  private record Asked(NodeId leader, long id, List<Held> reads) {}
+  private record ReadIndexQuery(NodeId leader, long id, List<HeldRequest> reads) {}
 
   private static final long NEVER = Long.MAX_VALUE;
 
   private final ServerState server;
   private final RaftRules rules;
-  private final Deque<Held> held = new ArrayDeque<>();
-  private final Deque<Held> readers = new ArrayDeque<>();
-  private Optional<Asked> asked = Optional.empty();
+  private final Deque<HeldRequest> held = new ArrayDeque<>();
+  private final Deque<HeldRequest> queuedReads = new ArrayDeque<>();
+  private Optional<ReadIndexQuery> pendingQuery = Optional.empty();
   private long heldBytes;
-  private long askAgainNanos;
+  private long resendAtNanos;
 
   /**
    * The last id of a read index request. Starts at a random number, so that a late answer to a
@@ -59,27 +60,27 @@ final class RequestsAwaitingLeader {
   }
 
   void propose(long request, Payload command) {
-    take(new Held(request, Optional.of(command), false, until()));
+    holdOrReject(new HeldRequest(request, Optional.of(command), false, newDeadline()));
   }
 
   void read(long request, boolean anywhere) {
-    take(new Held(request, Optional.empty(), anywhere, until()));
+    holdOrReject(new HeldRequest(request, Optional.empty(), anywhere, newDeadline()));
   }
 
-  private long until() {
+  private long newDeadline() {
     return server.nowNanos() + server.maxElectionTimeoutNanos();
   }
 
-  private void take(Held request) {
+  private void holdOrReject(HeldRequest request) {
     if (followsLeader()) {
       if (request.anywhere()) {
-        readers.addLast(request);
+        queuedReads.addLast(request);
       } else {
         reject(request);
       }
     } else if (rules.waitsForLeader()
         && expectsLeader()
-        && request.untilNanos() > server.nowNanos()
+        && request.deadlineNanos() > server.nowNanos()
         && held.size() < REQUESTS_MAX
         && heldBytes + request.bytes() <= BYTES_MAX) {
       held.addLast(request);
@@ -90,40 +91,41 @@ final class RequestsAwaitingLeader {
   }
 
   /**
-   * No leader contacts a server that is not a member. A client that waited at two of those would
-   * run out of time before it tries the others.
+   * Whether this server can expect to learn of a leader: no leader contacts a non-member. A client
+   * that waited at two non-members would time out before it tries the other servers.
    */
   private boolean expectsLeader() {
     return server.leaderState().isPresent() || server.membership().all().contains(server.self());
   }
 
-  private void reject(Held request) {
+  private void reject(HeldRequest request) {
     server.emit(new Effect.Reject(request.request(), server.leader()));
   }
 
   /**
    * Continues with all requests that no longer have to wait.
    *
-   * @param handsOver whether this server leads, but is transferring its leadership
+   * @param isTransferring whether this server leads, but is transferring its leadership
    */
-  void resumeAll(LogReplication replication, boolean handsOver) {
-    List<Held> ready = new ArrayList<>();
-    if (asked.isPresent() && !server.leader().equals(Optional.of(asked.get().leader()))) {
-      ready.addAll(asked.get().reads());
-      asked = Optional.empty();
+  void resumeAll(LogReplication replication, boolean isTransferring) {
+    List<HeldRequest> ready = new ArrayList<>();
+    if (pendingQuery.isPresent()
+        && !server.leader().equals(Optional.of(pendingQuery.get().leader()))) {
+      ready.addAll(pendingQuery.get().reads());
+      pendingQuery = Optional.empty();
     }
-    if (!readers.isEmpty() && !followsLeader()) {
-      ready.addAll(readers);
-      readers.clear();
+    if (!queuedReads.isEmpty() && !followsLeader()) {
+      ready.addAll(queuedReads);
+      queuedReads.clear();
     }
-    if (!held.isEmpty() && server.leader().isPresent() && !handsOver) {
+    if (!held.isEmpty() && server.leader().isPresent() && !isTransferring) {
       ready.addAll(held);
       held.clear();
       heldBytes = 0;
     }
     ready.forEach(request -> resume(request, replication));
-    if (asked.isEmpty() && !readers.isEmpty()) {
-      ask();
+    if (pendingQuery.isEmpty() && !queuedReads.isEmpty()) {
+      requestReadIndex();
     }
   }
 
@@ -131,10 +133,10 @@ final class RequestsAwaitingLeader {
     return server.leaderState().isEmpty() && server.leader().isPresent();
   }
 
-  private void resume(Held request, LogReplication replication) {
+  private void resume(HeldRequest request, LogReplication replication) {
     Optional<LeaderState> leadership = server.leaderState();
     if (leadership.isEmpty()) {
-      take(request);
+      holdOrReject(request);
     } else if (request.command().isPresent()) {
       replication.propose(leadership.get(), request.request(), request.command().get());
     } else {
@@ -142,15 +144,17 @@ final class RequestsAwaitingLeader {
     }
   }
 
-  private void ask() {
-    asked = Optional.of(new Asked(server.leader().orElseThrow(), ++lastId, List.copyOf(readers)));
-    readers.clear();
+  private void requestReadIndex() {
+    pendingQuery =
+        Optional.of(
+            new ReadIndexQuery(server.leader().orElseThrow(), ++lastId, List.copyOf(queuedReads)));
+    queuedReads.clear();
     send();
   }
 
   private void send() {
-    askAgainNanos = server.nowNanos() + server.config().timeouts().heartbeat().toNanos();
-    asked.ifPresent(query ->
+    resendAtNanos = server.nowNanos() + server.config().timeouts().heartbeat().toNanos();
+    pendingQuery.ifPresent(query ->
         server.emit(
             new Effect.Send(
                 query.leader(), new Message.ReadIndexRequest(server.term(), query.id()), 0)));
@@ -158,10 +162,10 @@ final class RequestsAwaitingLeader {
 
   /** Handles the read index that the leader has sent; ignores late and repeated answers. */
   void onReply(Message.ReadIndexReply reply) {
-    Optional<Asked> answered = asked.filter(query -> query.id() == reply.id());
+    Optional<ReadIndexQuery> answered = pendingQuery.filter(query -> query.id() == reply.id());
     if (answered.isPresent()) {
-      asked = Optional.empty();
-      for (Held read : answered.get().reads()) {
+      pendingQuery = Optional.empty();
+      for (HeldRequest read : answered.get().reads()) {
         if (reply.granted()) {
           server.emit(new Effect.ServeRead(read.request(), rules.servesReadAt(reply.index())));
         } else {
@@ -172,25 +176,25 @@ final class RequestsAwaitingLeader {
   }
 
   void onTick() {
-    while (!held.isEmpty() && held.getFirst().untilNanos() <= server.nowNanos()) {
-      Held late = held.removeFirst();
-      heldBytes -= late.bytes();
-      reject(late);
+    while (!held.isEmpty() && held.getFirst().deadlineNanos() <= server.nowNanos()) {
+      HeldRequest expired = held.removeFirst();
+      heldBytes -= expired.bytes();
+      reject(expired);
     }
-    asked
-        .filter(query -> query.reads().getFirst().untilNanos() <= server.nowNanos())
+    pendingQuery
+        .filter(query -> query.reads().getFirst().deadlineNanos() <= server.nowNanos())
         .ifPresent(query -> {
           query.reads().forEach(this::reject);
-          asked = Optional.empty();
+          pendingQuery = Optional.empty();
         });
-    if (asked.isPresent() && askAgainNanos <= server.nowNanos()) {
+    if (pendingQuery.isPresent() && resendAtNanos <= server.nowNanos()) {
       send();
     }
   }
 
   /** The time at which {@link #onTick} must be called next. */
   long deadline() {
-    long first = held.isEmpty() ? NEVER : held.getFirst().untilNanos();
-    return asked.isPresent() ? Math.min(first, askAgainNanos) : first;
+    long first = held.isEmpty() ? NEVER : held.getFirst().deadlineNanos();
+    return pendingQuery.isPresent() ? Math.min(first, resendAtNanos) : first;
   }
 }

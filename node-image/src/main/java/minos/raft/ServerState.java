@@ -21,7 +21,7 @@ final class ServerState {
   private final UnsyncedWrites writes;
 
   /** Entries of the log that are not written yet. */
-  private final List<Entry> appended = new ArrayList<>();
+  private final List<Entry> unwrittenEntries = new ArrayList<>();
 
   private final long damagedIn;
   private final MembershipHistory memberships;
@@ -66,8 +66,8 @@ final class ServerState {
     effects = consumer;
   }
 
-  void setSpace(DiskSpace now) {
-    space = now;
+  void setSpace(DiskSpace newSpace) {
+    space = newSpace;
   }
 
   DiskSpace space() {
@@ -83,7 +83,7 @@ final class ServerState {
     effects.accept(effect);
   }
 
-  void passTimeTo(long nanos) {
+  void advanceTimeTo(long nanos) {
     nowNanos = Math.max(nowNanos, nanos);
   }
 
@@ -91,7 +91,7 @@ final class ServerState {
 
   void becomeFollower(long term, Optional<NodeId> newLeader) {
     boolean changed = term != term() || role != Role.FOLLOWER || !newLeader.equals(leader);
-    remember(rules.ballotIn(term, ballot));
+    persistBallot(rules.ballotIn(term, ballot));
     role = Role.FOLLOWER;
     leader = newLeader;
     endLeadership();
@@ -103,7 +103,7 @@ final class ServerState {
   /** "A follower increments its current term and transitions to candidate state" (§5.2). */
   void becomeCandidate() {
     Assertion.that(role != Role.LEADER, "a leader must not start an election");
-    remember(new TermAndVote(term() + 1, Optional.of(self())));
+    persistBallot(new TermAndVote(term() + 1, Optional.of(self())));
     role = Role.CANDIDATE;
     leader = Optional.empty();
     emit(new Effect.Transition(role, term(), leader));
@@ -117,7 +117,7 @@ final class ServerState {
     leader = Optional.of(self());
     leaderState =
         Optional.of(new LeaderState(term(), log.lastIndex() + 1, new LeaderLease(rules, config)));
-    followAllMembers(log.lastIndex() + 1);
+    replicateToAllMembers(log.lastIndex() + 1);
     emit(new Effect.Transition(role, term(), leader));
   }
 
@@ -155,15 +155,15 @@ final class ServerState {
 
   void vote(NodeId candidate) {
     Assertion.that(role == Role.FOLLOWER, "only a follower may vote for another server");
-    remember(new TermAndVote(term(), Optional.of(candidate)));
+    persistBallot(new TermAndVote(term(), Optional.of(candidate)));
   }
 
-  private void remember(TermAndVote next) {
+  private void persistBallot(TermAndVote next) {
     Assertion.atMost(ballot.term(), next.term(), "terms must not decrease");
     if (!next.equals(ballot)) {
       writeAppended();
       ballot = next;
-      emit(writes.ballot(next));
+      emit(writes.issueBallotWrite(next));
     }
   }
 
@@ -171,15 +171,15 @@ final class ServerState {
     Assertion.atMost(entry.term(), term(), "an entry must not have a newer term than the server");
     log.append(entry);
     memberships.append(entry);
-    appended.add(entry);
+    unwrittenEntries.add(entry);
     useLatestMembership();
   }
 
   /** Writes all entries that were appended since the last write. */
   void writeAppended() {
-    if (!appended.isEmpty()) {
-      emit(writes.log(OptionalLong.empty(), List.copyOf(appended)));
-      appended.clear();
+    if (!unwrittenEntries.isEmpty()) {
+      emit(writes.issueLogWrite(OptionalLong.empty(), List.copyOf(unwrittenEntries)));
+      unwrittenEntries.clear();
     }
   }
 
@@ -197,15 +197,16 @@ final class ServerState {
     truncateFrom.ifPresent(memberships::truncateFrom);
     entries.forEach(log::append);
     entries.forEach(memberships::append);
-    emit(writes.log(truncateFrom, entries));
+    emit(writes.issueLogWrite(truncateFrom, entries));
     useLatestMembership();
   }
 
   /** Records that a snapshot up to {@code mark} is durable. */
-  void snapshotted(SnapshotMetadata mark) {
-    Assertion.atMost(mark.index(), lastApplied, "a snapshot must contain only applied entries");
-    Assertion.above(mark.index(), snapshotIndex(), "a snapshot must be newer than the last one");
-    snapshot = Optional.of(mark);
+  void onSnapshotDurable(SnapshotMetadata metadata) {
+    Assertion.atMost(metadata.index(), lastApplied, "a snapshot must contain only applied entries");
+    Assertion.above(
+        metadata.index(), snapshotIndex(), "a snapshot must be newer than the last one");
+    snapshot = Optional.of(metadata);
   }
 
   /** Removes the log up to this index, which a snapshot has replaced. */
@@ -219,23 +220,24 @@ final class ServerState {
   }
 
   /** Replaces log and state by a leader's snapshot. */
-  void replaceBy(SnapshotMetadata mark, boolean keepsRest) {
+  void installSnapshot(SnapshotMetadata metadata, boolean keepsRest) {
     Assertion.that(role != Role.LEADER, "a leader must not overwrite its log (§5.3)");
-    Assertion.above(mark.index(), commitIndex, "a committed entry must not be removed");
+    Assertion.above(metadata.index(), commitIndex, "a committed entry must not be removed");
     writeAppended();
-    log.replaceBy(mark.last(), keepsRest);
-    if (log.lastIndex() > mark.index()) {
-      emit(new Effect.Compact(mark.last()));
+    log.replaceBy(metadata.last(), keepsRest);
+    if (log.lastIndex() > metadata.index()) {
+      emit(new Effect.Compact(metadata.last()));
     } else {
-      writes.resetTo(mark.index());
-      emit(new Effect.ResetLog(mark.last()));
+      writes.resetTo(metadata.index());
+      emit(new Effect.ResetLog(metadata.last()));
     }
-    commitIndex = mark.index();
-    lastApplied = mark.index();
-    snapshot = Optional.of(mark);
+    commitIndex = metadata.index();
+    lastApplied = metadata.index();
+    snapshot = Optional.of(metadata);
     memberships.replaceBy(
-        mark.index(), rules.membershipInstalled(mark.membership(), memberships.at(mark.index())));
-    emit(new Effect.LoadSnapshot(mark));
+        metadata.index(),
+        rules.membershipInstalled(metadata.membership(), memberships.at(metadata.index())));
+    emit(new Effect.LoadSnapshot(metadata));
     useLatestMembership();
   }
 
@@ -253,8 +255,10 @@ final class ServerState {
 
   private void apply(Entry entry) {
     OptionalLong request =
-        leaderState.map(t -> t.proposals().take(entry.id())).orElse(OptionalLong.empty());
-    appliedBytes += Log.weight(entry);
+        leaderState
+            .map(t -> t.proposals().removeRequestFor(entry.id()))
+            .orElse(OptionalLong.empty());
+    appliedBytes += Log.entryBytes(entry);
     emit(new Effect.Apply(entry, request));
   }
 
@@ -265,7 +269,7 @@ final class ServerState {
     if (!latest.equals(membership)) {
       membership = latest;
       quorum = quorumOf(latest);
-      followAllMembers(memberships.lastIndex());
+      replicateToAllMembers(memberships.lastIndex());
       emit(new Effect.MembershipChanged(latest));
     }
   }
@@ -275,11 +279,11 @@ final class ServerState {
   }
 
   /** "Log entries are replicated to all servers in both configurations" (§6). */
-  private void followAllMembers(long nextIndex) {
+  private void replicateToAllMembers(long nextIndex) {
     leaderState.ifPresent(leadership -> {
-      SortedSet<NodeId> everybody = memberships.membersSince(commitIndex);
-      everybody.remove(self());
-      leadership.follow(everybody, nextIndex, nowNanos);
+      SortedSet<NodeId> peers = memberships.membersSince(commitIndex);
+      peers.remove(self());
+      leadership.startReplicating(peers, nextIndex, nowNanos);
     });
   }
 

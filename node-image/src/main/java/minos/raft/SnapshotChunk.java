@@ -6,9 +6,9 @@ import java.util.zip.CRC32C;
 /**
  * A chunk of a snapshot, as sent to a follower.
  *
- * @param offset of its first byte in the snapshot
+ * @param offset the offset of its first byte in the snapshot
  * @param last whether it ends the snapshot
- * @param checksum CRC32C of the other fields
+ * @param checksum the CRC32C of the other fields
  */
 public record SnapshotChunk(long offset, Payload bytes, boolean last, int checksum) {
 

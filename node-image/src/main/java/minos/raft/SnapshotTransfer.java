@@ -15,7 +15,7 @@ final class SnapshotTransfer {
    * How long to wait before a chunk counts as lost. Disks need some time to store it, and sending
    * it too early again would only slow them down.
    */
-  private final long answeredNanos;
+  private final long ackTimeoutNanos;
 
   private Optional<IncomingSnapshot> incoming = Optional.empty();
 
@@ -23,7 +23,7 @@ final class SnapshotTransfer {
     this.server = server;
     this.rules = server.rules();
     this.compaction = compacting;
-    this.answeredNanos = 2 * server.config().timeouts().heartbeat().toNanos();
+    this.ackTimeoutNanos = 2 * server.config().timeouts().heartbeat().toNanos();
   }
 
   // The leader
@@ -43,27 +43,27 @@ final class SnapshotTransfer {
 
   private boolean isBehind(FollowerProgress progress) {
     Log log = server.log();
-    return rules.needsSnapshot(progress.next(), log.base().index(), log.lastIndex());
+    return rules.needsSnapshot(progress.nextIndex(), log.base().index(), log.lastIndex());
   }
 
   /**
    * Sends the next chunk if it is due. A follower that does not answer gets none: it would have to
    * read them all when it returns.
    */
-  private void sendChunk(LeaderState leadership, NodeId peer, SnapshotMetadata mark) {
+  private void sendChunk(LeaderState leadership, NodeId peer, SnapshotMetadata metadata) {
     long now = server.nowNanos();
     OutgoingSnapshot outgoing = leadership.outgoingSnapshots().get(peer);
-    if (outgoing == null || !outgoing.mark().equals(mark)) {
-      outgoing = new OutgoingSnapshot(mark);
+    if (outgoing == null || !outgoing.metadata().equals(metadata)) {
+      outgoing = new OutgoingSnapshot(metadata);
       leadership.outgoingSnapshots().put(peer, outgoing);
     }
     if (server.isReachable(peer) && outgoing.isDue(now, server.minElectionTimeoutNanos(), rules)) {
-      outgoing.sent(now);
+      outgoing.onChunkSent(now);
       server.emit(
           new Effect.SendChunk(
               peer,
               leadership.term(),
-              mark,
+              metadata,
               outgoing.offset(),
               server.config().compaction().chunkBytes(),
               leadership.reads().round()));
@@ -77,10 +77,11 @@ final class SnapshotTransfer {
     leadership
         .progressOf(follower)
         .orElseThrow()
-        .heard(server.nowNanos(), rules.roundConfirmed(reply.round(), leadership.reads().round()));
+        .onReply(
+            server.nowNanos(), rules.roundConfirmed(reply.round(), leadership.reads().round()));
     OutgoingSnapshot outgoing = leadership.outgoingSnapshots().get(follower);
-    if (outgoing != null && outgoing.mark().last().equals(reply.snapshot())) {
-      outgoing.chunkRequested(reply.nextOffset(), server.nowNanos(), answeredNanos, rules);
+    if (outgoing != null && outgoing.metadata().last().equals(reply.snapshot())) {
+      outgoing.chunkRequested(reply.nextOffset(), server.nowNanos(), ackTimeoutNanos, rules);
     }
   }
 
@@ -96,14 +97,14 @@ final class SnapshotTransfer {
     }
     IncomingSnapshot current =
         incoming
-            .filter(known -> known.staysValidAfter(request))
+            .filter(transfer -> transfer.staysValidAfter(request))
             .orElseGet(() -> new IncomingSnapshot(request.term(), request.mark()));
     incoming = Optional.of(current);
     if (current.expects(request, rules)) {
-      current.store();
+      current.beginStoring();
       server.emit(new Effect.StoreChunk(request.mark(), request.chunk()));
     } else if (!current.isStoring()) {
-      askForNext(leader, current, request.round());
+      requestNextChunk(leader, current, request.round());
     }
   }
 
@@ -112,15 +113,17 @@ final class SnapshotTransfer {
    * Requests the next chunk again, since it may have been lost.
    */
   void onGap(NodeId leader) {
-    incoming.filter(known -> !known.isStoring()).ifPresent(known -> askForNext(leader, known, 0));
+    incoming
+        .filter(transfer -> !transfer.isStoring())
+        .ifPresent(transfer -> requestNextChunk(leader, transfer, 0));
   }
 
   void onStored(EntryId snapshot, long nextOffset) {
     incoming
-        .filter(known -> known.isOf(snapshot) && known.isStoring())
-        .ifPresent(known -> {
-          known.stored(nextOffset);
-          leaderToAnswer().ifPresent(leader -> askForNext(leader, known, 0));
+        .filter(transfer -> transfer.endsAt(snapshot) && transfer.isStoring())
+        .ifPresent(transfer -> {
+          transfer.onStored(nextOffset);
+          leaderToAnswer().ifPresent(leader -> requestNextChunk(leader, transfer, 0));
         });
   }
 
@@ -130,36 +133,37 @@ final class SnapshotTransfer {
    */
   void onLost(EntryId snapshot) {
     incoming
-        .filter(known -> known.isOf(snapshot) && known.isStoring())
-        .ifPresent(known -> known.stored(0));
+        .filter(transfer -> transfer.endsAt(snapshot) && transfer.isStoring())
+        .ifPresent(transfer -> transfer.onStored(0));
   }
 
   /**
    * Called when the whole snapshot is durable. Replaces log and state, unless the log has caught up
    * meanwhile.
    */
-  void onReceived(SnapshotMetadata mark, long bytes) {
-    if (incoming.filter(known -> known.isReplacedBy(mark)).isEmpty()) {
+  void onReceived(SnapshotMetadata metadata, long bytes) {
+    if (incoming.filter(transfer -> transfer.isReplacedBy(metadata)).isEmpty()) {
       return;
     }
     incoming = Optional.empty();
-    boolean holds = mark.index() <= server.commitIndex() || server.log().holds(mark.last());
-    boolean retains = rules.retainsRest(holds);
-    if (holds) {
-      server.commitUpTo(Math.max(server.commitIndex(), mark.index()));
-      compaction.onReceived(mark, bytes);
+    boolean hasLastEntry =
+        metadata.index() <= server.commitIndex() || server.log().holds(metadata.last());
+    boolean retains = rules.retainsRest(hasLastEntry);
+    if (hasLastEntry) {
+      server.commitUpTo(Math.max(server.commitIndex(), metadata.index()));
+      compaction.onReceived(metadata, bytes);
     } else {
-      server.replaceBy(mark, retains);
+      server.installSnapshot(metadata, retains);
       compaction.onReplaced(bytes);
     }
-    leaderToAnswer().ifPresent(leader -> acknowledge(leader, mark.index(), 0));
+    leaderToAnswer().ifPresent(leader -> acknowledge(leader, metadata.index(), 0));
   }
 
   private Optional<NodeId> leaderToAnswer() {
     return server.leader().filter(leader -> server.role() == Role.FOLLOWER);
   }
 
-  private void askForNext(NodeId leader, IncomingSnapshot current, long round) {
+  private void requestNextChunk(NodeId leader, IncomingSnapshot current, long round) {
     Message reply =
         new Message.InstallReply(server.term(), current.snapshot(), current.nextOffset(), round);
     server.emit(new Effect.Send(leader, reply, 0));
@@ -171,8 +175,9 @@ final class SnapshotTransfer {
    */
   private void acknowledge(NodeId leader, long index, long round) {
     UnsyncedWrites writes = server.writes();
-    long inLog = index <= server.snapshotIndex() ? 0 : writes.pendingForLog(index);
-    long afterWrite = rules.acknowledgementLeavesAfter(Math.max(writes.pendingForBallot(), inLog));
+    long logWrite = index <= server.snapshotIndex() ? 0 : writes.pendingForLog(index);
+    long afterWrite =
+        rules.acknowledgementLeavesAfter(Math.max(writes.pendingForBallot(), logWrite));
     Message reply = new Message.AppendReply(server.term(), true, index, round);
     server.emit(new Effect.Send(leader, reply, afterWrite));
   }

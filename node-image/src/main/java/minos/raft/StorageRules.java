@@ -89,11 +89,11 @@ public interface StorageRules {
 
   /**
    * The last index that counts as written after a newer leader has replaced the end of the log:
-   * "delete the existing entry and all that follow it" (figure 2). What replaces them counts only
-   * once it is on stable storage itself.
+   * "delete the existing entry and all that follow it" (figure 2). The new entries count only once
+   * they are on stable storage themselves.
    *
-   * @param written last index that counted before
-   * @param from index of the first entry that was replaced
+   * @param written the last index that counted before
+   * @param from the index of the first replaced entry
    */
   default long writtenAfterReplacing(long written, long from) {
     return Math.min(written, from - 1);
@@ -108,8 +108,8 @@ public interface StorageRules {
   }
 
   /**
-   * Whether a snapshot replaces the newest one on the disk: only a newer one, since one that a
-   * leader sent may be complete only after this server has taken its own.
+   * Whether a snapshot replaces the snapshot on disk: only if it is newer, since a transfer from
+   * the leader may complete after this server has taken a later snapshot itself.
    */
   default boolean replacesSnapshot(long newestIndex, long index) {
     return index > newestIndex;

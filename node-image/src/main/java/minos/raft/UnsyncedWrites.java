@@ -12,26 +12,28 @@ import java.util.OptionalLong;
  */
 final class UnsyncedWrites {
   /** A pending write, and the last index of the current log that it holds. */
-  private record Appended(long write, long lastIndex) {}
+  private record PendingAppend(long write, long lastIndex) {}
 
   private final StorageRules rules;
-  private final Deque<Appended> underWay = new ArrayDeque<>();
-  private long issued;
-  private long persisted;
+  private final Deque<PendingAppend> pendingAppends = new ArrayDeque<>();
+  private long lastIssuedWrite;
+  private long lastDurableWrite;
   private long ballotWrite;
   private long durableIndex;
 
   /**
-   * @param durableIndex last index of the log on disk at the start
+   * Starts without pending writes.
+   *
+   * @param durableIndex the last index of the log on disk at startup
    */
   UnsyncedWrites(long durableIndex, StorageRules rules) {
     this.rules = rules;
     this.durableIndex = durableIndex;
   }
 
-  Effect.Write ballot(TermAndVote ballot) {
-    ballotWrite = ++issued;
-    return new Effect.Write(issued, Optional.of(ballot), OptionalLong.empty(), List.of());
+  Effect.Write issueBallotWrite(TermAndVote ballot) {
+    ballotWrite = ++lastIssuedWrite;
+    return new Effect.Write(lastIssuedWrite, Optional.of(ballot), OptionalLong.empty(), List.of());
   }
 
   /**
@@ -39,12 +41,12 @@ final class UnsyncedWrites {
    *
    * @param truncateFrom first index to remove, if any
    */
-  Effect.Write log(OptionalLong truncateFrom, List<Entry> append) {
+  Effect.Write issueLogWrite(OptionalLong truncateFrom, List<Entry> append) {
     Assertion.that(!append.isEmpty(), "a write to the log must contain entries");
-    issued++;
+    lastIssuedWrite++;
     truncateFrom.ifPresent(this::forgetFrom);
-    underWay.addLast(new Appended(issued, append.getLast().index()));
-    return new Effect.Write(issued, Optional.empty(), truncateFrom, append);
+    pendingAppends.addLast(new PendingAppend(lastIssuedWrite, append.getLast().index()));
+    return new Effect.Write(lastIssuedWrite, Optional.empty(), truncateFrom, append);
   }
 
   /**
@@ -52,11 +54,11 @@ final class UnsyncedWrites {
    */
   private void forgetFrom(long index) {
     durableIndex = rules.writtenAfterReplacing(durableIndex, index);
-    int count = underWay.size();
+    int count = pendingAppends.size();
     for (int i = 0; i < count; i++) {
-      Appended next = underWay.removeFirst();
-      underWay.addLast(
-          new Appended(next.write(), rules.writtenAfterReplacing(next.lastIndex(), index)));
+      PendingAppend next = pendingAppends.removeFirst();
+      pendingAppends.addLast(
+          new PendingAppend(next.write(), rules.writtenAfterReplacing(next.lastIndex(), index)));
     }
   }
 
@@ -64,7 +66,7 @@ final class UnsyncedWrites {
    * Forgets all pending writes, because a durable snapshot up to this index has replaced the log.
    */
   void resetTo(long index) {
-    underWay.clear();
+    pendingAppends.clear();
     durableIndex = index;
   }
 
@@ -73,10 +75,10 @@ final class UnsyncedWrites {
    * than before.
    */
   void onPersisted(long write) {
-    Assertion.atMost(write, issued, "the disk reported a write that was never requested");
-    persisted = Math.max(persisted, write);
-    while (!underWay.isEmpty() && underWay.getFirst().write() <= persisted) {
-      durableIndex = Math.max(durableIndex, underWay.removeFirst().lastIndex());
+    Assertion.atMost(write, lastIssuedWrite, "the disk reported a write that was never requested");
+    lastDurableWrite = Math.max(lastDurableWrite, write);
+    while (!pendingAppends.isEmpty() && pendingAppends.getFirst().write() <= lastDurableWrite) {
+      durableIndex = Math.max(durableIndex, pendingAppends.removeFirst().lastIndex());
     }
   }
 
@@ -87,7 +89,7 @@ final class UnsyncedWrites {
 
   /** The write that contains the current term and vote; 0 if they are durable. */
   long pendingForBallot() {
-    return ballotWrite > persisted ? ballotWrite : 0;
+    return ballotWrite > lastDurableWrite ? ballotWrite : 0;
   }
 
   /** The write that contains the log up to this index; 0 if it is durable. */
@@ -95,7 +97,7 @@ final class UnsyncedWrites {
     if (index <= durableIndex) {
       return 0;
     }
-    for (Appended appended : underWay) {
+    for (PendingAppend appended : pendingAppends) {
       if (appended.lastIndex() >= index) {
         return appended.write();
       }

@@ -48,10 +48,10 @@ public record Credentials(Optional<MutualTls> tls, String token) {
    * Starts TLS on an outgoing connection, if it is configured.
    *
    * @param connected the socket
-   * @param server that the other side's certificate must name; empty for any
+   * @param server the server name that the other side's certificate must contain; empty for any
    */
-  public Socket toServer(Socket connected, Optional<String> server) throws IOException {
-    return tls.isPresent() ? tls.get().toServer(connected, server) : connected;
+  public Socket secureOutgoing(Socket connected, Optional<String> server) throws IOException {
+    return tls.isPresent() ? tls.get().secureOutgoing(connected, server) : connected;
   }
 
   /**
@@ -60,12 +60,12 @@ public record Credentials(Optional<MutualTls> tls, String token) {
    * @param accepted the socket
    * @throws IOException with one line if the other side is not trusted
    */
-  public Socket toClient(Socket accepted) throws IOException {
+  public Socket secureIncoming(Socket accepted) throws IOException {
     if (tls.isEmpty()) {
       return accepted;
     }
     try {
-      return tls.get().toClient(accepted);
+      return tls.get().secureIncoming(accepted);
     } catch (SSLException e) {
       throw new UntrustedPeerException("TLS: " + reason(e), e);
     }
@@ -75,26 +75,27 @@ public record Credentials(Optional<MutualTls> tls, String token) {
    * Checks the certificate of a server that connects over TLS, and the token of every other
    * incoming connection.
    *
-   * @param connection as returned by {@link #toClient}
-   * @param server name that the other side claims; empty for a client
-   * @throws UntrustedPeerException with the reason if it may not
+   * @param connection as returned by {@link #secureIncoming}
+   * @param server the name that the other side claims; empty for a client
+   * @throws UntrustedPeerException with the reason if the check fails
    */
-  public void admit(Socket connection, Optional<String> server, String said) throws IOException {
+  public void authenticate(Socket connection, Optional<String> server, String presentedToken)
+      throws IOException {
     if (server.isPresent() && connection instanceof SSLSocket secure) {
-      Set<String> names = MutualTls.names(secure);
+      Set<String> names = MutualTls.peerNames(secure);
       if (!names.contains(server.get())) {
         throw new UntrustedPeerException(
             "claims to be " + server.get() + ", but its certificate names " + names);
       }
-    } else if (!token.isEmpty() && !isToken(said)) {
-      throw new UntrustedPeerException(said.isEmpty() ? "missing token" : "wrong token");
+    } else if (!token.isEmpty() && !matchesToken(presentedToken)) {
+      throw new UntrustedPeerException(presentedToken.isEmpty() ? "missing token" : "wrong token");
     }
   }
 
   /** Compares a received token with the expected one in constant time. */
-  private boolean isToken(String said) {
+  private boolean matchesToken(String presentedToken) {
     return MessageDigest.isEqual(
-        token.getBytes(StandardCharsets.UTF_8), said.getBytes(StandardCharsets.UTF_8));
+        token.getBytes(StandardCharsets.UTF_8), presentedToken.getBytes(StandardCharsets.UTF_8));
   }
 
   private static String reason(Throwable e) {

@@ -38,19 +38,20 @@ public final class MutualTls {
   /**
    * Reads certificates and private key from PEM files.
    *
-   * @param certificate the own certificate first, then any intermediate ones
-   * @param key PKCS#8
-   * @param authority certificates that sign those of servers and clients
+   * @param certificate this process's certificate, followed by any intermediate certificates
+   * @param key the private key, PKCS#8
+   * @param authority the CA certificates that sign server and client certificates
    * @throws IOException with one line: which file, what is wrong, what to do
    */
   public static MutualTls load(Path certificate, Path key, Path authority) throws IOException {
-    List<X509Certificate> own = PemFiles.certificates(certificate);
+    List<X509Certificate> chain = PemFiles.certificates(certificate);
     try {
-      KeyStore identity = empty();
-      identity.setKeyEntry("own", PemFiles.key(key), new char[0], own.toArray(new Certificate[0]));
-      KeyStore trusted = empty();
-      for (X509Certificate one : PemFiles.certificates(authority)) {
-        trusted.setCertificateEntry("authority" + trusted.size(), one);
+      KeyStore identity = emptyKeyStore();
+      identity.setKeyEntry(
+          "own", PemFiles.key(key), new char[0], chain.toArray(new Certificate[0]));
+      KeyStore trusted = emptyKeyStore();
+      for (X509Certificate caCertificate : PemFiles.certificates(authority)) {
+        trusted.setCertificateEntry("authority" + trusted.size(), caCertificate);
       }
       var keys = KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
       keys.init(identity, new char[0]);
@@ -64,7 +65,7 @@ public final class MutualTls {
     }
   }
 
-  private static KeyStore empty() throws GeneralSecurityException, IOException {
+  private static KeyStore emptyKeyStore() throws GeneralSecurityException, IOException {
     KeyStore store = KeyStore.getInstance("PKCS12");
     store.load(null, null);
     return store;
@@ -73,16 +74,16 @@ public final class MutualTls {
   /**
    * Starts TLS on an outgoing connection.
    *
-   * @param server that the other side's certificate must name; empty for any
+   * @param server the server name that the other side's certificate must contain; empty for any
    * @throws IOException if the other side is not trusted, or is another server
    */
-  SSLSocket toServer(Socket connected, Optional<String> server) throws IOException {
-    SSLSocket secure = layer(connected);
+  SSLSocket secureOutgoing(Socket connected, Optional<String> server) throws IOException {
+    SSLSocket secure = wrapInTls(connected);
     secure.setUseClientMode(true);
     secure.startHandshake();
-    if (server.isPresent() && !names(secure).contains(server.get())) {
+    if (server.isPresent() && !peerNames(secure).contains(server.get())) {
       throw new IOException(
-          "TLS: the server's certificate names " + names(secure) + ", not " + server.get());
+          "TLS: the server's certificate names " + peerNames(secure) + ", not " + server.get());
     }
     return secure;
   }
@@ -92,15 +93,15 @@ public final class MutualTls {
    *
    * @throws IOException if the other side has no certificate, or an untrusted one
    */
-  SSLSocket toClient(Socket accepted) throws IOException {
-    SSLSocket secure = layer(accepted);
+  SSLSocket secureIncoming(Socket accepted) throws IOException {
+    SSLSocket secure = wrapInTls(accepted);
     secure.setUseClientMode(false);
     secure.setNeedClientAuth(true);
     secure.startHandshake();
     return secure;
   }
 
-  private SSLSocket layer(Socket socket) throws IOException {
+  private SSLSocket wrapInTls(Socket socket) throws IOException {
     String host = socket.getInetAddress().getHostAddress();
     SSLSocket secure =
         (SSLSocket) context.getSocketFactory().createSocket(socket, host, socket.getPort(), true);
@@ -109,18 +110,19 @@ public final class MutualTls {
   }
 
   /** The names in the certificate of the other side. */
-  static Set<String> names(SSLSocket socket) throws IOException {
+  static Set<String> peerNames(SSLSocket socket) throws IOException {
     Set<String> names = new HashSet<>();
     try {
-      X509Certificate shown = (X509Certificate) socket.getSession().getPeerCertificates()[0];
-      for (Rdn part : new LdapName(shown.getSubjectX500Principal().getName()).getRdns()) {
+      X509Certificate peerCertificate =
+          (X509Certificate) socket.getSession().getPeerCertificates()[0];
+      for (Rdn part : new LdapName(peerCertificate.getSubjectX500Principal().getName()).getRdns()) {
         if (part.getType().equalsIgnoreCase("CN")) {
           names.add(part.getValue().toString());
         }
       }
-      var others = shown.getSubjectAlternativeNames();
-      if (others != null) {
-        for (List<?> name : others) {
+      var alternativeNames = peerCertificate.getSubjectAlternativeNames();
+      if (alternativeNames != null) {
+        for (List<?> name : alternativeNames) {
           if (name.get(0).equals(DNS_NAME)) {
             names.add(name.get(1).toString());
           }

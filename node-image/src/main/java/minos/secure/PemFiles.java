@@ -27,6 +27,8 @@ final class PemFiles {
   private PemFiles() {}
 
   /**
+   * Reads the PKCS#8 private key in a file.
+   *
    * @throws IOException with one line: which file, what is wrong, what to do
    */
   static List<X509Certificate> certificates(Path file) throws IOException {
@@ -50,6 +52,8 @@ final class PemFiles {
   }
 
   /**
+   * Reads the PKCS#8 private key in a file.
+   *
    * @throws IOException with one line: which file, what is wrong, what to do
    */
   static PrivateKey key(Path file) throws IOException {

@@ -28,7 +28,7 @@ import minos.raft.Role;
 
 /** The formats of operators' requests, to the cluster and to one server, and of their answers. */
 final class AdminCodecs {
-  static final Codec<NodeId> NAME = RecordLayout.of(NodeId.class, "name");
+  static final Codec<NodeId> NODE_ID = RecordLayout.of(NodeId.class, "name");
 
   private static final Codec<MembershipChange> CHANGE =
       RecordLayout.of(
@@ -38,14 +38,14 @@ final class AdminCodecs {
           names(SortedSet.class, TreeSet::new));
 
   static final Codec<ClusterAdminRequest> CLUSTER_REQUEST =
-      new CodecTable<>(ClusterAdminRequest.class, "cluster request", CHANGE, NAME)
+      new CodecTable<>(ClusterAdminRequest.class, "cluster request", CHANGE, NODE_ID)
           .kind(1, ClusterAdminRequest.Members.class, "")
           .kind(2, ClusterAdminRequest.Change.class, "change")
           .kind(3, ClusterAdminRequest.Transfer.class, "target")
           .codec();
 
   static final Codec<ClusterView> VIEW =
-      RecordLayout.of(ClusterView.class, "leader term membership", NAME, MembershipCodec.CODEC);
+      RecordLayout.of(ClusterView.class, "leader term membership", NODE_ID, MembershipCodec.CODEC);
 
   private static final Codec<Integer> LIMIT =
       new Codec<>(
@@ -65,9 +65,9 @@ final class AdminCodecs {
       new CodecTable<>(
               ServerAdminResponse.class,
               "admin response",
-              NAME,
+              NODE_ID,
               MessageCodec.ENTRY,
-              new Codec<Role>(Role.class, (to, role) -> to.text(role.name()), AdminCodecs::role),
+              new Codec<Role>(Role.class, (to, role) -> to.string(role.name()), AdminCodecs::role),
               RecordLayout.of(LogIndices.class, "firstIndex commitIndex appliedIndex lastIndex"),
               addresses(Map.class, LinkedHashMap::new),
               names(Set.class, LinkedHashSet::new))
@@ -86,11 +86,12 @@ final class AdminCodecs {
       Class<?> type, Supplier<Map<NodeId, String>> empty) {
     return new Codec<>(
         type,
-        (to, all) -> to.list(all.entrySet(), it -> to.text(it.getKey().name()).text(it.getValue())),
+        (to, all) ->
+            to.list(all.entrySet(), it -> to.string(it.getKey().name()).string(it.getValue())),
         from -> {
           Map<NodeId, String> all = empty.get();
           for (int left = from.count(); left > 0; left--) {
-            all.put(NAME.decode(from), from.text());
+            all.put(NODE_ID.decode(from), from.string());
           }
           return all;
         });
@@ -100,12 +101,12 @@ final class AdminCodecs {
       Class<?> type, Function<List<NodeId>, Set<NodeId>> collect) {
     return new Codec<>(
         type,
-        (to, all) -> to.list(all, id -> to.text(id.name())),
-        from -> collect.apply(from.list(NAME::decode)));
+        (to, all) -> to.list(all, id -> to.string(id.name())),
+        from -> collect.apply(from.list(NODE_ID::decode)));
   }
 
   private static Role role(Decoder from) throws MalformedBytesException {
-    String name = from.text();
+    String name = from.string();
     for (Role role : Role.values()) {
       if (role.name().equals(name)) {
         return role;

@@ -25,7 +25,7 @@ public sealed interface Frame {
    * The maximum length of a client's request, so that its log entry fits into a frame between
    * servers.
    */
-  int MAX_ASK_BYTES = 8 << 20;
+  int MAX_REQUEST_BYTES = 8 << 20;
 
   /** The maximum length of a frame before the other side has identified itself. */
   int MAX_HELLO_BYTES = 512;
@@ -36,11 +36,11 @@ public sealed interface Frame {
   }
 
   /**
-   * The first frame on a connection, with which the side that connects identifies itself.
+   * The first frame on a connection, which identifies the connecting side.
    *
-   * @param server that connects, or empty for a client
-   * @param to the expected receiver, any other server closes the connection; empty for any
-   * @param token shared secret; may be empty
+   * @param server the connecting server; empty for a client
+   * @param to the expected receiver, or empty for any; any other server closes the connection
+   * @param token the shared secret; may be empty
    */
   record Hello(Optional<Caller> server, Optional<NodeId> to, String token) implements Frame {
     public Hello(Optional<Caller> server, Optional<NodeId> to) {

@@ -11,25 +11,29 @@ public final class FrameAssembler {
   /** Receives complete frames. */
   public interface Sink {
     /**
-     * @throws IOException to accept no more frames
+     * Handles a frame.
+     *
+     * @throws IOException to stop receiving frames
      */
-    void take(Frame frame) throws IOException;
+    void accept(Frame frame) throws IOException;
   }
 
   /** Longer frames count towards the shared memory budget. */
-  private static final int FREE_BYTES = 8 << 10;
+  private static final int UNBUDGETED_BYTES_MAX = 8 << 10;
 
   private static final byte[] NOTHING = {};
 
   private final int maxBytes;
   private final FrameStream.MemoryBudget budget;
   private final TrafficCounters traffic;
-  private byte[] begun = NOTHING;
+  private byte[] partialFrame = NOTHING;
   private int size;
-  private int held;
+  private int reservedBytes;
 
   /**
-   * @param maxBytes longest frame to accept
+   * Creates an assembler for one connection.
+   *
+   * @param maxBytes the longest frame to accept
    */
   FrameAssembler(int maxBytes, FrameStream.MemoryBudget budget, TrafficCounters traffic) {
     this.maxBytes = maxBytes;
@@ -40,23 +44,25 @@ public final class FrameAssembler {
   /**
    * Adds received bytes, and passes on all frames that are complete.
    *
-   * @throws MalformedBytesException if they are no valid frame, or one that is too long
+   * @throws MalformedBytesException if a frame is invalid or too long
    * @throws IOException if the sink accepts no more, or the memory budget is used up
    */
-  public void take(ByteBuffer bytes, Sink sink) throws IOException {
+  public void accept(ByteBuffer bytes, Sink sink) throws IOException {
     for (Frame frame = next(bytes); frame != null; frame = next(bytes)) {
-      sink.take(frame);
+      sink.accept(frame);
     }
   }
 
-  /** Takes bytes up to the end of the next frame; returns null if they end before it. */
+  /**
+   * Consumes bytes up to the end of the next frame; returns null if the frame is still incomplete.
+   */
   @Nullable Frame next(ByteBuffer bytes) throws IOException {
     if (size > 0 || !holdsFrame(bytes)) {
-      return goOn(bytes);
+      return continuePartialFrame(bytes);
     }
-    byte[] whole = new byte[checked(bytes.getInt())];
-    bytes.get(whole);
-    return decode(whole);
+    byte[] content = new byte[checkLength(bytes.getInt())];
+    bytes.get(content);
+    return decode(content);
   }
 
   /** Whether the bytes begin with a whole frame. */
@@ -70,7 +76,7 @@ public final class FrameAssembler {
     return size >= Integer.BYTES;
   }
 
-  private int checked(int length) throws MalformedBytesException {
+  private int checkLength(int length) throws MalformedBytesException {
     if (length <= 0 || length > maxBytes) {
       throw new MalformedBytesException(
           "invalid frame length " + length + "; allowed are 1 to " + maxBytes + " bytes");
@@ -79,43 +85,45 @@ public final class FrameAssembler {
   }
 
   /** Continues a frame that arrives in several parts. */
-  private @Nullable Frame goOn(ByteBuffer bytes) throws IOException {
+  private @Nullable Frame continuePartialFrame(ByteBuffer bytes) throws IOException {
     fill(bytes, Integer.BYTES);
     if (!isInsideFrame()) {
       return null;
     }
-    int length = checked(ByteBuffer.wrap(begun).getInt());
-    if (length > FREE_BYTES && held == 0) {
+    int length = checkLength(ByteBuffer.wrap(partialFrame).getInt());
+    if (length > UNBUDGETED_BYTES_MAX && reservedBytes == 0) {
       budget.reserve(length);
-      held = length;
+      reservedBytes = length;
     }
     fill(bytes, Integer.BYTES + length);
     if (size < Integer.BYTES + length) {
       return null;
     }
-    byte[] whole = Arrays.copyOfRange(begun, Integer.BYTES, size);
-    begun = NOTHING;
+    byte[] content = Arrays.copyOfRange(partialFrame, Integer.BYTES, size);
+    partialFrame = NOTHING;
     size = 0;
-    budget.release(held);
-    held = 0;
-    return decode(whole);
+    budget.release(reservedBytes);
+    reservedBytes = 0;
+    return decode(content);
   }
 
-  private Frame decode(byte[] whole) throws MalformedBytesException {
-    traffic.received().add(Integer.BYTES + whole.length);
-    return FrameCodec.decode(whole);
+  private Frame decode(byte[] content) throws MalformedBytesException {
+    traffic.received().add(Integer.BYTES + content.length);
+    return FrameCodec.decode(content);
   }
 
   /**
    * Copies received bytes to a buffer that grows only as bytes arrive, so a false length claims no
    * memory.
    */
-  private void fill(ByteBuffer bytes, int wanted) {
-    int more = Math.min(Math.max(0, wanted - size), bytes.remaining());
-    if (size + more > begun.length) {
-      begun = Arrays.copyOf(begun, Math.min(wanted, Math.max(2 * begun.length, size + more)));
+  private void fill(ByteBuffer bytes, int targetSize) {
+    int more = Math.min(Math.max(0, targetSize - size), bytes.remaining());
+    if (size + more > partialFrame.length) {
+      partialFrame =
+          Arrays.copyOf(
+              partialFrame, Math.min(targetSize, Math.max(2 * partialFrame.length, size + more)));
     }
-    bytes.get(begun, size, more);
+    bytes.get(partialFrame, size, more);
     size += more;
   }
 }

@@ -25,28 +25,28 @@ public final class FrameCodec {
   /** Identifies connections of this protocol and version. */
   private static final String PROTOCOL = "minos/1";
 
-  /** The name of a server, or an empty text for none. */
-  private static final Codec<Optional<NodeId>> ANY_NAME =
+  /** The name of a server, or an empty string for none. */
+  private static final Codec<Optional<NodeId>> OPTIONAL_NODE_ID =
       new Codec<>(
           Optional.class,
-          (to, id) -> to.text(id.map(NodeId::name).orElse("")),
-          from -> Optional.of(from.text()).filter(name -> !name.isEmpty()).map(NodeId::new));
+          (to, id) -> to.string(id.map(NodeId::name).orElse("")),
+          from -> Optional.of(from.string()).filter(name -> !name.isEmpty()).map(NodeId::new));
 
   private static final Codec<Frame.Caller> CALLER =
-      RecordLayout.of(Frame.Caller.class, "id incarnation address", AdminCodecs.NAME);
+      RecordLayout.of(Frame.Caller.class, "id incarnation address", AdminCodecs.NODE_ID);
 
   private static final CodecTable<ClientRequest> REQUESTS =
       new CodecTable<>(ClientRequest.class, "request", COMMAND, AdminCodecs.CLUSTER_REQUEST)
           .kind(5, ClientRequest.Propose.class, "id command")
           .kind(12, ClientRequest.Administer.class, "id wish")
-          .writes(ClientRequest.Read.class, FrameCodec::read)
-          .reads(READ, from -> new ClientRequest.Read(from.varint(), QUERY.decode(from), false))
-          .reads(
+          .addWriter(ClientRequest.Read.class, FrameCodec::encodeRead)
+          .addReader(READ, from -> new ClientRequest.Read(from.varint(), QUERY.decode(from), false))
+          .addReader(
               READ_ANYWHERE,
               from -> new ClientRequest.Read(from.varint(), QUERY.decode(from), true));
 
   private static final CodecTable<ClientResponse> RESPONSES =
-      new CodecTable<>(ClientResponse.class, "response", REPLY, ANY_NAME, AdminCodecs.VIEW)
+      new CodecTable<>(ClientResponse.class, "response", REPLY, OPTIONAL_NODE_ID, AdminCodecs.VIEW)
           .kind(7, ClientResponse.Answered.class, "id reply")
           .kind(8, ClientResponse.Rejected.class, "id leader")
           .kind(9, ClientResponse.Indeterminate.class, "id leader")
@@ -54,7 +54,7 @@ public final class FrameCodec {
           .kind(13, ClientResponse.Administered.class, "id cluster")
           .kind(14, ClientResponse.Declined.class, "id why");
 
-  private static final Codec<SubscriptionEnd> END =
+  private static final Codec<SubscriptionEnd> SUBSCRIPTION_END =
       new CodecTable<>(SubscriptionEnd.class, "subscription end")
           .kind(1, SubscriptionEnd.Compacted.class, "first")
           .kind(2, SubscriptionEnd.TooSlow.class, "next")
@@ -68,9 +68,9 @@ public final class FrameCodec {
               MessageCodec.ENTRY,
               AdminCodecs.SERVER_REQUEST,
               AdminCodecs.SERVER_RESPONSE,
-              END)
-          .writes(Frame.Hello.class, FrameCodec::hello)
-          .reads(HELLO, FrameCodec::hello)
+              SUBSCRIPTION_END)
+          .addWriter(Frame.Hello.class, FrameCodec::hello)
+          .addReader(HELLO, FrameCodec::hello)
           .kind(2, Frame.Ping.class, "")
           .kind(3, Frame.Pong.class, "")
           .kind(4, Frame.Peer.class, "message")
@@ -94,21 +94,21 @@ public final class FrameCodec {
     return FRAME.fromBytes(bytes);
   }
 
-  private static void read(Encoder to, ClientRequest.Read read) {
+  private static void encodeRead(Encoder to, ClientRequest.Read read) {
     QUERY.encode(read.query(), to.octet(read.anywhere() ? READ_ANYWHERE : READ).varint(read.id()));
   }
 
   private static void hello(Encoder to, Frame.Hello hello) {
-    ANY_NAME.encode(hello.to(), to.octet(HELLO).text(PROTOCOL));
-    to.optional(hello.server(), caller -> CALLER.encode(caller, to)).text(hello.token());
+    OPTIONAL_NODE_ID.encode(hello.to(), to.octet(HELLO).string(PROTOCOL));
+    to.optional(hello.server(), caller -> CALLER.encode(caller, to)).string(hello.token());
   }
 
   private static Frame hello(Decoder from) throws MalformedBytesException {
-    String protocol = from.text();
+    String protocol = from.string();
     if (!protocol.equals(PROTOCOL)) {
       throw from.malformed("unknown protocol: " + protocol);
     }
-    Optional<NodeId> to = ANY_NAME.decode(from);
-    return new Frame.Hello(from.optional(CALLER::decode), to, from.text());
+    Optional<NodeId> to = OPTIONAL_NODE_ID.decode(from);
+    return new Frame.Hello(from.optional(CALLER::decode), to, from.string());
   }
 }

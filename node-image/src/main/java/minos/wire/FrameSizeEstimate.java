@@ -10,38 +10,40 @@ import minos.raft.Message;
 
 /** Estimates how much memory a frame uses while it waits. */
 public final class FrameSizeEstimate {
-  private static final int FIXED = 64;
+  private static final int OVERHEAD_BYTES = 64;
 
   private FrameSizeEstimate() {}
 
   /** Estimates the memory of a frame, in bytes. */
   public static long bytes(Frame frame) {
     return switch (frame) {
-      case Frame.Peer(Message.InstallRequest install) -> FIXED + install.chunk().bytes().size();
-      case Frame.Peer(Message.AppendRequest append) -> FIXED + ofEntries(append.entries());
-      case Frame.Answer(ClientResponse.Answered(long id, Reply reply)) -> FIXED + bytes(reply);
-      case Frame.Hello h -> FIXED;
-      case Frame.Ping p -> FIXED;
-      case Frame.Pong p -> FIXED;
-      case Frame.Peer p -> FIXED;
+      case Frame.Peer(Message.InstallRequest install) ->
+          OVERHEAD_BYTES + install.chunk().bytes().size();
+      case Frame.Peer(Message.AppendRequest append) -> OVERHEAD_BYTES + ofEntries(append.entries());
+      case Frame.Answer(ClientResponse.Answered(long id, Reply reply)) ->
+          OVERHEAD_BYTES + bytes(reply);
+      case Frame.Hello h -> OVERHEAD_BYTES;
+      case Frame.Ping p -> OVERHEAD_BYTES;
+      case Frame.Pong p -> OVERHEAD_BYTES;
+      case Frame.Peer p -> OVERHEAD_BYTES;
       // Mostly text, which takes two bytes in memory for each one sent.
-      case Frame.Ask a -> FIXED + 2L * FrameCodec.encode(a).length;
-      case Frame.Answer a -> FIXED;
-      case Frame.Committed(List<Entry> entries) -> FIXED + ofEntries(entries);
+      case Frame.Ask a -> OVERHEAD_BYTES + 2L * FrameCodec.encode(a).length;
+      case Frame.Answer a -> OVERHEAD_BYTES;
+      case Frame.Committed(List<Entry> entries) -> OVERHEAD_BYTES + ofEntries(entries);
       case Frame.AdminAnswer(
               ServerAdminResponse.LogEntries(long commitIndex, List<Entry> entries)) ->
-          FIXED + ofEntries(entries);
-      case Frame.Admin a -> FIXED;
-      case Frame.AdminAnswer a -> FIXED;
-      case Frame.Subscribe s -> FIXED;
-      case Frame.SubscriptionEnded s -> FIXED;
+          OVERHEAD_BYTES + ofEntries(entries);
+      case Frame.Admin a -> OVERHEAD_BYTES;
+      case Frame.AdminAnswer a -> OVERHEAD_BYTES;
+      case Frame.Subscribe s -> OVERHEAD_BYTES;
+      case Frame.SubscriptionEnded s -> OVERHEAD_BYTES;
     };
   }
 
   private static long ofEntries(List<Entry> entries) {
     long bytes = 0;
     for (Entry entry : entries) {
-      bytes += FIXED + entry.payload().size();
+      bytes += OVERHEAD_BYTES + entry.payload().size();
     }
     return bytes;
   }
@@ -70,10 +72,10 @@ public final class FrameSizeEstimate {
   }
 
   private static long bytes(List<String> texts) {
-    return FIXED + texts.stream().mapToLong(FrameSizeEstimate::bytes).sum();
+    return OVERHEAD_BYTES + texts.stream().mapToLong(FrameSizeEstimate::bytes).sum();
   }
 
   private static long bytes(String text) {
-    return FIXED + 2L * text.length();
+    return OVERHEAD_BYTES + 2L * text.length();
   }
 }

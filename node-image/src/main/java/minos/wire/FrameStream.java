@@ -18,7 +18,9 @@ public final class FrameStream {
   /** Memory that many connections share, for frames that do not fit into a connection's buffer. */
   public interface MemoryBudget {
     /**
-     * @param bytes about to be read into memory
+     * Reserves memory.
+     *
+     * @param bytes the number of bytes about to be read
      * @throws IOException if the budget is used up
      */
     void reserve(long bytes) throws IOException;
@@ -42,15 +44,16 @@ public final class FrameStream {
   private final TrafficCounters traffic;
 
   /** Bytes that were received but not decoded yet. */
-  private final ByteBuffer arrived;
+  private final ByteBuffer readBuffer;
 
   private MemoryBudget budget = UNLIMITED;
 
   /**
-   * Reads and writes frames on a socket, which may be a TLS socket on top of another one.
+   * Reads and writes frames on a socket, which may be a TLS socket on top of another socket.
    *
-   * @param transport the lower socket, which can be closed while a write blocks; or the same
-   * @param bufferBytes for each direction
+   * @param transport the underlying socket, which can be closed while a write blocks; without TLS,
+   *     the same socket
+   * @param bufferBytes the buffer size for each direction
    * @param traffic counts all bytes
    */
   public FrameStream(Socket socket, Socket transport, int bufferBytes, TrafficCounters traffic)
@@ -59,33 +62,33 @@ public final class FrameStream {
     this.transport = transport;
 
     this.traffic = traffic;
-    this.arrived = ByteBuffer.allocate(bufferBytes).flip();
+    this.readBuffer = ByteBuffer.allocate(bufferBytes).flip();
     this.in = socket.getInputStream();
     this.out = new BufferedOutputStream(socket.getOutputStream(), bufferBytes);
   }
 
   /** Sets the memory budget for frames that are longer than the buffer. */
-  public void readInto(MemoryBudget shared) {
+  public void setMemoryBudget(MemoryBudget shared) {
     budget = shared;
   }
 
   /**
    * Waits for the next frame.
    *
-   * @param maxBytes longest frame to accept
-   * @throws MalformedBytesException if the bytes are no valid frame, or one that is too long
-   * @throws IOException if the connection ended or was silent for too long
+   * @param maxBytes the longest frame to accept
+   * @throws MalformedBytesException if the frame is invalid or too long
+   * @throws IOException if the connection ended or timed out
    */
   public Frame read(int maxBytes) throws IOException {
     FrameAssembler assembler = assembler(maxBytes);
-    Frame frame = assembler.next(arrived);
+    Frame frame = assembler.next(readBuffer);
     while (frame == null) {
-      int count = in.read(arrived.array());
+      int count = in.read(readBuffer.array());
       if (count < 0) {
         throw new EOFException(
             assembler.isInsideFrame() ? "connection ended inside a frame" : null);
       }
-      frame = assembler.next(arrived.clear().limit(count));
+      frame = assembler.next(readBuffer.clear().limit(count));
     }
     return frame;
   }
@@ -96,8 +99,8 @@ public final class FrameStream {
   }
 
   /** The bytes that were read after the last frame. */
-  public ByteBuffer rest() {
-    return arrived;
+  public ByteBuffer bufferedBytes() {
+    return readBuffer;
   }
 
   /** Returns an assembler for frames that are read from the channel. */
@@ -126,7 +129,7 @@ public final class FrameStream {
 
   /** Whether the next {@link #read} returns without waiting. */
   public boolean hasNext() {
-    return FrameAssembler.holdsFrame(arrived);
+    return FrameAssembler.holdsFrame(readBuffer);
   }
 
   /** Writes a frame into the buffer; {@link #flush} sends it. */
@@ -139,7 +142,7 @@ public final class FrameStream {
   }
 
   /** Sets how long {@link #read} may wait; 0 means no limit. */
-  public void readTimeout(int millis) throws IOException {
+  public void setReadTimeout(int millis) throws IOException {
     socket.setSoTimeout(millis);
   }
 

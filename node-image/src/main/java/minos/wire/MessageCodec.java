@@ -30,8 +30,8 @@ public final class MessageCodec {
       RecordLayout.of(Entry.class, "kind id payload", KIND, ID, PAYLOAD);
 
   /** The metadata of a snapshot, in messages and in snapshot files. */
-  public static final Codec<SnapshotMetadata> MARK =
-      new Codec<>(SnapshotMetadata.class, MessageCodec::mark, MessageCodec::mark);
+  public static final Codec<SnapshotMetadata> SNAPSHOT_METADATA =
+      new Codec<>(SnapshotMetadata.class, MessageCodec::metadata, MessageCodec::metadata);
 
   private static final Codec<Integer> CHECKSUM =
       new Codec<>(int.class, (to, sum) -> to.varint(sum), from -> (int) from.varint());
@@ -40,7 +40,7 @@ public final class MessageCodec {
       RecordLayout.of(SnapshotChunk.class, "offset bytes last checksum", PAYLOAD, CHECKSUM);
 
   static final Codec<Message> MESSAGE =
-      new CodecTable<>(Message.class, "message", ID, ENTRY, MARK, CHUNK)
+      new CodecTable<>(Message.class, "message", ID, ENTRY, SNAPSHOT_METADATA, CHUNK)
           .kind(1, Message.PreVoteRequest.class, "term lastEntry")
           .kind(2, Message.PreVoteReply.class, "term granted")
           .kind(3, Message.VoteRequest.class, "term lastEntry byTransfer")
@@ -62,7 +62,9 @@ public final class MessageCodec {
   }
 
   /**
-   * @throws IllegalArgumentException with one line if the text is no message
+   * Decodes a message from base64.
+   *
+   * @throws IllegalArgumentException with a one-line reason if the string is not a valid message
    */
   public static Message fromBase64(String text) {
     try {
@@ -90,12 +92,12 @@ public final class MessageCodec {
     throw from.malformed("unknown kind of entry: " + number);
   }
 
-  private static void mark(Encoder to, SnapshotMetadata mark) {
-    ID.encode(mark.last(), to);
-    MembershipCodec.CODEC.encode(mark.membership(), to);
+  private static void metadata(Encoder to, SnapshotMetadata metadata) {
+    ID.encode(metadata.last(), to);
+    MembershipCodec.CODEC.encode(metadata.membership(), to);
   }
 
-  private static SnapshotMetadata mark(Decoder from) throws MalformedBytesException {
+  private static SnapshotMetadata metadata(Decoder from) throws MalformedBytesException {
     EntryId last = ID.decode(from);
     Membership membership = MembershipCodec.CODEC.decode(from);
     if (last.index() < 1) {

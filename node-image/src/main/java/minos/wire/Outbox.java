@@ -12,13 +12,16 @@ public final class Outbox {
   private final int maxFrames;
   private final long maxBytes;
   private final ReentrantLock lock = new ReentrantLock();
-  private final Condition filled = lock.newCondition();
+  private final Condition notEmpty = lock.newCondition();
   private final ArrayDeque<Frame> frames = new ArrayDeque<>();
   private long bytes;
   private final AtomicLong dropped = new AtomicLong();
 
   /**
-   * @param maxBytes approximate limit, by {@link FrameSizeEstimate}; a single frame may exceed it
+   * Creates an empty queue.
+   *
+   * @param maxBytes the approximate size limit, by {@link FrameSizeEstimate}; a single frame may
+   *     exceed it
    */
   public Outbox(int maxFrames, long maxBytes) {
     this.maxFrames = maxFrames;
@@ -44,7 +47,7 @@ public final class Outbox {
   }
 
   /** Adds a frame, and drops the oldest ones if the queue is full. */
-  public void addNewest(Frame frame) {
+  public void addDroppingOldest(Frame frame) {
     lock.lock();
     try {
       while (isFull()) {
@@ -67,7 +70,7 @@ public final class Outbox {
     try {
       long left = timeoutNanos;
       while (frames.isEmpty() && left > 0) {
-        left = filled.awaitNanos(left);
+        left = notEmpty.awaitNanos(left);
       }
       List<Frame> all = new ArrayList<>(frames);
       frames.clear();
@@ -127,6 +130,6 @@ public final class Outbox {
   private void put(Frame frame) {
     frames.addLast(frame);
     bytes += FrameSizeEstimate.bytes(frame);
-    filled.signal();
+    notEmpty.signal();
   }
 }

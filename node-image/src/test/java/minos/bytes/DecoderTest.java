@@ -59,7 +59,7 @@ class DecoderTest {
   @Test
   void takes_a_count_of_all_that_is_left() throws MalformedBytesException {
     assertEquals(2, of("026162").count());
-    assertEquals("ab", of("026162").text());
+    assertEquals("ab", of("026162").string());
     assertEquals(2, of("026162").blob().length);
   }
 
@@ -67,10 +67,10 @@ class DecoderTest {
   void goes_on_after_what_it_has_read() throws MalformedBytesException {
     Decoder decoder = of("0161" + "026263" + "00" + "010164" + "01" + "ff");
 
-    assertEquals("a", decoder.text());
+    assertEquals("a", decoder.string());
     assertEquals("bc", new String(decoder.blob(), StandardCharsets.UTF_8));
-    assertEquals(Optional.empty(), decoder.optionalText());
-    assertEquals(Optional.of("d"), decoder.optionalText());
+    assertEquals(Optional.empty(), decoder.optionalString());
+    assertEquals(Optional.of("d"), decoder.optionalString());
     assertTrue(decoder.flag());
     assertEquals(255, decoder.octet());
     assertTrue(decoder.isAtEnd());
@@ -80,8 +80,8 @@ class DecoderTest {
   @Test
   void refuses_texts_that_are_not_utf_8_but_not_the_replacement_character()
       throws MalformedBytesException {
-    assertMalformed("text is not valid UTF-8 (byte 1)", () -> of("02c328").text());
-    assertEquals("\uFFFD", of("03efbfbd").text());
+    assertMalformed("text is not valid UTF-8 (byte 1)", () -> of("02c328").string());
+    assertEquals("\uFFFD", of("03efbfbd").string());
   }
 
   @Test

@@ -57,7 +57,7 @@ public final class FailingDisk extends ForwardingDisk {
 
   /** Flips bits in a file. */
   public void flip(String name, long position, int mask) throws IOException {
-    try (File file = below.open(name)) {
+    try (File file = delegate.open(name)) {
       byte[] one = file.read(position, 1);
       one[0] = (byte) (one[0] ^ mask);
       file.write(position, one);
@@ -102,7 +102,7 @@ public final class FailingDisk extends ForwardingDisk {
   }
 
   @Override
-  protected synchronized File filtered(String name, File file) throws IOException {
+  protected synchronized File wrap(String name, File file) throws IOException {
     sizes.put(name, file.size());
     return new FaultyFile(name, file);
   }

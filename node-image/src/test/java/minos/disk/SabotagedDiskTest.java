@@ -63,8 +63,8 @@ class SabotagedDiskTest extends DiskContract {
       log.fsync();
     }
     disk.fsyncFolder();
-    snapshot(SnapshotStore.TAKEN);
-    snapshot(SnapshotStore.RECEIVED);
+    snapshot(SnapshotStore.LOCAL_TEMP_FILE);
+    snapshot(SnapshotStore.RECEIVED_TEMP_FILE);
   }
 
   private void snapshot(String name) throws IOException {
@@ -79,27 +79,27 @@ class SabotagedDiskTest extends DiskContract {
   @ParameterizedTest
   @EnumSource(DiskCrashPoint.class)
   void ends_the_server_once_at_the_point_that_was_named(DiskCrashPoint point) throws IOException {
-    disk.obey("crash " + point.label());
+    disk.execute("crash " + point.label());
 
     Ended ended = assertThrows(Ended.class, this::live);
 
     assertEquals(point.label(), ended.getMessage());
-    assertEquals("", disk.obey("report").armed());
+    assertEquals("", disk.execute("report").armed());
     live(); // not a second time
   }
 
   @Test
   void has_written_nothing_durably_before_an_fsync_and_everything_after_it() throws IOException {
-    disk.obey("crash before-ballot-force");
+    disk.execute("crash before-ballot-force");
     assertThrows(Ended.class, this::live);
     assertTrue(memory.names().isEmpty() || memory.open(TermAndVoteFile.FILE).size() == 0);
 
-    disk.obey("crash before-log-force");
+    disk.execute("crash before-log-force");
     assertThrows(Ended.class, this::live);
 
     assertEquals(4, memory.open(TermAndVoteFile.FILE).size());
     assertTrue(memory.open("log-0000000001").size() == 0);
-    disk.obey("crash after-log-force");
+    disk.execute("crash after-log-force");
     assertThrows(Ended.class, this::live);
     disk.fsyncFolder();
     assertEquals(5, memory.open("log-0000000001").size());
@@ -107,34 +107,34 @@ class SabotagedDiskTest extends DiskContract {
 
   @Test
   void crashes_nowhere_once_its_crash_point_is_cleared() throws IOException {
-    disk.obey("crash before-log-force");
-    disk.obey("none");
+    disk.execute("crash before-log-force");
+    disk.execute("none");
 
     live();
 
-    assertEquals("", disk.obey("report").armed());
+    assertEquals("", disk.execute("report").armed());
   }
 
   @Test
   void delays_each_fsync() throws IOException {
-    disk.obey("slow 200");
+    disk.execute("slow 200");
     live();
-    disk.obey("none");
+    disk.execute("none");
     live();
 
     assertEquals(List.of(200_000_000L, 200_000_000L, 200_000_000L, 200_000_000L), waits);
-    assertEquals(4, disk.obey("report").slowed());
+    assertEquals(4, disk.execute("report").slowed());
   }
 
   @Test
   void lets_no_file_grow_when_it_is_full() throws IOException {
     Disk.File file = disk.open("a");
     file.write(0, bytes("abcd"));
-    disk.obey("full");
+    disk.execute("full");
 
     file.write(0, bytes("ABCD"));
     IOException full = assertThrows(IOException.class, () -> file.write(4, bytes("e")));
-    SabotagedDisk.Report seen = disk.obey("none");
+    SabotagedDisk.Report seen = disk.execute("none");
     file.write(4, bytes("e"));
 
     assertEquals("No space left on device", full.getMessage());
@@ -144,31 +144,31 @@ class SabotagedDiskTest extends DiskContract {
   @Test
   void fails_one_fsync_when_it_is_broken() throws IOException {
     Disk.File file = disk.open("a");
-    disk.obey("fail");
+    disk.execute("fail");
 
     IOException broken = assertThrows(IOException.class, file::fsync);
     file.fsync();
 
     assertEquals("Input/output error", broken.getMessage());
-    assertEquals(1, disk.obey("report").failed());
+    assertEquals(1, disk.execute("report").failed());
   }
 
   @Test
   void says_what_it_can_be_told() {
     for (String order : List.of("", "burn", "crash", "crash here", "slow", "slow -1", "slow x")) {
       IllegalArgumentException refused =
-          assertThrows(IllegalArgumentException.class, () -> disk.obey(order), order);
+          assertThrows(IllegalArgumentException.class, () -> disk.execute(order), order);
       assertEquals(1, String.valueOf(refused.getMessage()).lines().count());
     }
   }
 
   @Test
   void reports_what_it_is_and_does() {
-    disk.obey("slow 20");
-    disk.obey("full");
+    disk.execute("slow 20");
+    disk.execute("full");
 
     assertEquals(
         new SabotagedDisk.Report("volatile", "in-install", 20, true, 0, 0),
-        disk.obey("crash in-install"));
+        disk.execute("crash in-install"));
   }
 }

@@ -97,7 +97,7 @@ class SimulatedDiskTest extends DiskContract {
     Disk.File log = dying.open(LogSegments.name(1));
     dying.fsyncFolder();
     dying.beginSlowFsyncs();
-    dying.obey("crash before-log-force");
+    dying.execute("crash before-log-force");
     ballots.write(0, DATA);
     ballots.fsync();
     log.write(0, DATA);
@@ -128,7 +128,7 @@ class SimulatedDiskTest extends DiskContract {
     file.write(0, DATA);
     file.fsync();
     disk.finishFsyncs();
-    SabotagedDisk.Report ignored = disk.obey("fail");
+    SabotagedDisk.Report ignored = disk.execute("fail");
     file.write(3, DATA);
 
     assertThrows(IOException.class, file::fsync);
@@ -180,7 +180,7 @@ class SimulatedDiskTest extends DiskContract {
             });
     DurableLog log = DurableLog.open(each, SETTINGS, line -> {});
     each.beginSlowFsyncs();
-    SabotagedDisk.Report ignored = each.obey("crash before-ballot-force");
+    SabotagedDisk.Report ignored = each.execute("crash before-ballot-force");
     Entry entry = new Entry(new EntryId(7, 1), Entry.Kind.COMMAND, new Payload(DATA));
     log.stage(
         new Effect.Write(

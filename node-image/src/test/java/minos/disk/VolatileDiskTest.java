@@ -114,7 +114,7 @@ class VolatileDiskTest extends DiskContract {
     Set<String> seen = new TreeSet<>();
     for (int seed = 0; seed < 100; seed++) {
       MemoryDisk below = new MemoryDisk();
-      VolatileDisk torn = VolatileDisk.tearing(below, new SplittableRandom(seed));
+      VolatileDisk torn = VolatileDisk.withTornWrites(below, new SplittableRandom(seed));
       Disk.File file = torn.open("a");
       torn.fsyncFolder();
       file.write(0, filled(512, 'f'));

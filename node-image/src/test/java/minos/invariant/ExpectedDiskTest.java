@@ -37,7 +37,7 @@ class ExpectedDiskTest {
     submit(1, OptionalLong.empty(), FIRST);
     submit(2, OptionalLong.empty(), SECOND);
 
-    disk.fsynced(1);
+    disk.onFsynced(1);
 
     assertTrue(disk.holds(FIRST.id()));
     assertFalse(disk.holds(SECOND.id()));
@@ -47,10 +47,10 @@ class ExpectedDiskTest {
   @Test
   void may_hold_of_what_was_not_forced_whatever_has_arrived() {
     submit(1, OptionalLong.empty(), FIRST, SECOND);
-    disk.fsynced(1);
+    disk.onFsynced(1);
     submit(2, OptionalLong.of(2), OTHER);
 
-    disk.found(new RecoveredState(VOTE, List.of(FIRST)), false);
+    disk.onRecovered(new RecoveredState(VOTE, List.of(FIRST)), false);
 
     assertFalse(disk.holds(SECOND.id()));
   }
@@ -58,7 +58,7 @@ class ExpectedDiskTest {
   @Test
   void must_not_lack_a_forced_entry() {
     submit(1, OptionalLong.empty(), FIRST, SECOND);
-    disk.fsynced(1);
+    disk.onFsynced(1);
 
     assertBreach(new RecoveredState(VOTE, List.of(FIRST)));
   }
@@ -67,7 +67,7 @@ class ExpectedDiskTest {
   void must_not_hold_what_was_replaced() {
     submit(1, OptionalLong.empty(), FIRST, SECOND);
     submit(2, OptionalLong.of(2), OTHER);
-    disk.fsynced(2);
+    disk.onFsynced(2);
 
     assertBreach(new RecoveredState(VOTE, List.of(FIRST, SECOND)));
   }
@@ -75,7 +75,7 @@ class ExpectedDiskTest {
   @Test
   void must_not_lose_a_vote_or_a_term() {
     submit(1, OptionalLong.empty());
-    disk.fsynced(1);
+    disk.onFsynced(1);
 
     assertBreach(new RecoveredState(new TermAndVote(2, Optional.empty()), List.of()));
     assertBreach(new RecoveredState(new TermAndVote(1, VOTE.votedFor()), List.of()));
@@ -84,9 +84,9 @@ class ExpectedDiskTest {
   @Test
   void is_excused_for_what_a_harmed_snapshot_covered() {
     NodeId self = new NodeId("n1");
-    disk.keeps(new SnapshotMetadata(SECOND.id(), Membership.of(List.of(self))));
+    disk.onSnapshotDurable(new SnapshotMetadata(SECOND.id(), Membership.of(List.of(self))));
 
-    disk.found(new RecoveredState(VOTE, List.of()), true);
+    disk.onRecovered(new RecoveredState(VOTE, List.of()), true);
 
     assertTrue(disk.holds(SECOND.id()));
     assertFalse(disk.holds(entry(1, 3).id()));
@@ -95,9 +95,9 @@ class ExpectedDiskTest {
   @Test
   void is_excused_where_somebody_has_harmed_it_but_not_forgotten() {
     submit(1, OptionalLong.empty(), FIRST);
-    disk.fsynced(1);
+    disk.onFsynced(1);
 
-    disk.found(new RecoveredState(VOTE, List.of()), true);
+    disk.onRecovered(new RecoveredState(VOTE, List.of()), true);
 
     assertTrue(disk.holds(FIRST.id()));
     assertEquals(0, disk.lastIndex());
@@ -109,7 +109,7 @@ class ExpectedDiskTest {
 
   private void assertBreach(RecoveredState found) {
     PropertyViolationError breach =
-        assertThrows(PropertyViolationError.class, () -> disk.found(found, false));
+        assertThrows(PropertyViolationError.class, () -> disk.onRecovered(found, false));
     assertTrue(
         String.valueOf(breach.getMessage()).startsWith("Fsynced data must survive a restart: "));
   }

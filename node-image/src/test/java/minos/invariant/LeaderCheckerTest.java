@@ -74,7 +74,7 @@ class LeaderCheckerTest {
 
   /** The other server responds to a heartbeat. */
   private void confirm(Server leader) {
-    long round = leader.monotonic();
+    long round = leader.monotonicNanos();
     Message heartbeat = new Message.AppendRequest(leader.term(), EntryId.NONE, List.of(), 0, round);
     checker.leaderChecker().onSent(leader, heartbeat);
     receive(leader, new Message.AppendReply(leader.term(), true, 0, round));
@@ -93,14 +93,14 @@ class LeaderCheckerTest {
   }
 
   /** A server that leads, at a time of its own clock. */
-  private record Server(NodeId id, long term, long monotonic) implements ObservedServer {
+  private record Server(NodeId id, long term, long monotonicNanos) implements ObservedServer {
     @Override
     public ServerIncarnation incarnation() {
       return new ServerIncarnation(id, 1);
     }
 
     @Override
-    public RaftCore.Status believes() {
+    public RaftCore.Status raftStatus() {
       return new RaftCore.Status(
           id, term, Role.LEADER, Optional.of(id), 0, new RaftCore.LogExtent(0, 1, 0), MEMBERS);
     }
@@ -111,7 +111,7 @@ class LeaderCheckerTest {
     }
 
     @Override
-    public Membership initial() {
+    public Membership initialMembership() {
       return MEMBERS;
     }
 

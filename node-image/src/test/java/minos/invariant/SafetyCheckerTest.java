@@ -58,7 +58,7 @@ class SafetyCheckerTest {
     disk.submit(
         new Effect.Write(
             number, Optional.of(new TermAndVote(term, Optional.empty())), cut, List.of(entries)));
-    disk.fsynced(number);
+    disk.onFsynced(number);
   }
 
   private static Entry entry(long term, long index) {
@@ -78,7 +78,7 @@ class SafetyCheckerTest {
     }
 
     @Override
-    public RaftCore.Status believes() {
+    public RaftCore.Status raftStatus() {
       throw new UnsupportedOperationException();
     }
 
@@ -88,12 +88,12 @@ class SafetyCheckerTest {
     }
 
     @Override
-    public long monotonic() {
+    public long monotonicNanos() {
       return 0;
     }
 
     @Override
-    public Membership initial() {
+    public Membership initialMembership() {
       throw new UnsupportedOperationException();
     }
   }

@@ -25,11 +25,11 @@ class ClientSessionsTest {
   @Test
   void expires_when_it_was_not_used_for_a_minute_of_the_logs_time() {
     long session = open();
-    machine.passTimeTo(EXPIRY - 1);
+    machine.advanceTimeTo(EXPIRY - 1);
     Reply before = put(session, 1);
-    machine.passTimeTo(2 * EXPIRY - 2);
+    machine.advanceTimeTo(2 * EXPIRY - 2);
     Reply used = put(session, 2);
-    machine.passTimeTo(3 * EXPIRY - 2);
+    machine.advanceTimeTo(3 * EXPIRY - 2);
 
     assertEquals(DONE, before);
     assertEquals(DONE, used);
@@ -39,20 +39,20 @@ class ClientSessionsTest {
   @Test
   void does_not_come_back_once_it_has_expired() {
     long session = open();
-    machine.passTimeTo(EXPIRY);
+    machine.advanceTimeTo(EXPIRY);
     put(session, 1);
-    machine.passTimeTo(0);
+    machine.advanceTimeTo(0);
 
     assertEquals(NO_SESSION, put(session, 1));
-    assertEquals(new Reply.Value(Optional.empty()), machine.ask(new StateQuery.Get("k")));
+    assertEquals(new Reply.Value(Optional.empty()), machine.query(new StateQuery.Get("k")));
   }
 
   @Test
   void is_not_made_older_by_a_time_that_goes_back() {
-    machine.passTimeTo(5 * EXPIRY);
-    machine.passTimeTo(0);
+    machine.advanceTimeTo(5 * EXPIRY);
+    machine.advanceTimeTo(0);
     long session = open();
-    machine.passTimeTo(5 * EXPIRY + 1);
+    machine.advanceTimeTo(5 * EXPIRY + 1);
 
     assertEquals(DONE, put(session, 1));
   }
@@ -61,20 +61,20 @@ class ClientSessionsTest {
   void that_expires_leaves_the_others_and_the_locks_of_its_owner() {
     long first = open();
     machine.apply(++index, in(first, 1, new StoredLock.Acquire("l", "anna")));
-    machine.passTimeTo(EXPIRY / 2);
+    machine.advanceTimeTo(EXPIRY / 2);
     long second = open();
-    machine.passTimeTo(EXPIRY);
+    machine.advanceTimeTo(EXPIRY);
 
     assertEquals(DONE, put(second, 1));
     assertEquals(NO_SESSION, put(first, 2));
-    assertEquals(new Reply.Holder(Optional.of("anna"), 1), machine.ask(new StoredLock.Read("l")));
+    assertEquals(new Reply.Holder(Optional.of("anna"), 1), machine.query(new StoredLock.Read("l")));
   }
 
   @Test
   void has_another_digest_when_it_was_used_at_another_time() {
     StateMachine other = new StateMachine(RaftRules.OF_THE_PAPER);
     open();
-    other.passTimeTo(1);
+    other.advanceTimeTo(1);
     other.apply(1, new Command.OpenSession());
 
     assertNotEquals(machine.digest(), other.digest());

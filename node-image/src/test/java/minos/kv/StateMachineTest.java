@@ -140,7 +140,7 @@ class StateMachineTest {
         new Reply.Amount(2), small.apply(6, new InSession(1, 2, 0, new StoredCounter.Add("c", 1))));
     assertEquals(
         new Reply.Amount(3), small.apply(7, new InSession(1, 3, 0, new StoredCounter.Add("c", 1))));
-    assertEquals(new Reply.Amount(3), small.ask(new StoredCounter.Read("c")));
+    assertEquals(new Reply.Amount(3), small.query(new StoredCounter.Read("c")));
   }
 
   @Test
@@ -179,7 +179,7 @@ class StateMachineTest {
   }
 
   private Reply get(String key) {
-    return machine.ask(new StateQuery.Get(key));
+    return machine.query(new StateQuery.Get(key));
   }
 
   private static Change swap(String key, String expected, String value) {

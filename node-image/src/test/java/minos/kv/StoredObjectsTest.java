@@ -201,7 +201,7 @@ class StoredObjectsTest {
     List<Reply> replies =
         Stream.concat(
                 others.stream().flatMap(StoredObjectsTest::changes).map(store::execute),
-                others.stream().flatMap(StoredObjectsTest::queries).map(store::ask))
+                others.stream().flatMap(StoredObjectsTest::queries).map(store::query))
             .toList();
 
     assertTrue(replies.size() >= 13, replies::toString);
@@ -292,7 +292,7 @@ class StoredObjectsTest {
   }
 
   private Reply ask(StateQuery query) {
-    return store.ask(query);
+    return store.query(query);
   }
 
   private static Reply amount(long amount) {

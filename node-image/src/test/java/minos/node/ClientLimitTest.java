@@ -14,6 +14,6 @@ class ClientLimitTest {
   @ParameterizedTest
   @CsvSource({"1024, 256", "4096, 2048", "20000, 16384", "1048576, 16384"})
   void leaves_descriptors_for_peers(long descriptors, int clients) {
-    assertEquals(clients, ClientLimit.clients(descriptors));
+    assertEquals(clients, ClientLimit.maxClients(descriptors));
   }
 }

@@ -68,7 +68,7 @@ class ConnectionAcceptorTest {
     try (Socket socket = connect()) {
       DataOutputStream out = new DataOutputStream(socket.getOutputStream());
       frame(out, CLIENT);
-      out.writeInt(Frame.MAX_ASK_BYTES + 1);
+      out.writeInt(Frame.MAX_REQUEST_BYTES + 1);
 
       assertTrue(isClosedByServer(socket));
     }

@@ -37,7 +37,7 @@ class EventRecorderTest {
           () -> now,
           event ->
               told.add(
-                  event.kind().word()
+                  event.kind().label()
                       + " "
                       + event.term()
                       + " "
@@ -129,7 +129,7 @@ class EventRecorderTest {
   }
 
   private void changed(Role role, long term, Optional<NodeId> leader) {
-    recorder.changed(new Effect.Transition(role, term, leader));
+    recorder.roleChanged(new Effect.Transition(role, term, leader));
   }
 
   private static Entry entry(long index) {

@@ -52,7 +52,8 @@ class StudentClusterScenariosTest {
 
     assertEquals(DONE, lab.client(1, List.of(leader)).change(put("k", "v")));
     lab.agree();
-    lab.ids().forEach(id -> assertEquals(value("v"), lab.machine(id).ask(new StateQuery.Get("k"))));
+    lab.ids()
+        .forEach(id -> assertEquals(value("v"), lab.machine(id).query(new StateQuery.Get("k"))));
   }
 
   @ParameterizedTest
@@ -78,7 +79,7 @@ class StudentClusterScenariosTest {
     assertEquals(DONE, lab.client(3, lab.ids()).change(put("k", "v")));
     lab.attach(others.get(0), others.get(1));
     lab.agree();
-    assertEquals(value("v"), lab.machine(others.getFirst()).ask(new StateQuery.Get("k")));
+    assertEquals(value("v"), lab.machine(others.getFirst()).query(new StateQuery.Get("k")));
   }
 
   @ParameterizedTest
@@ -97,7 +98,7 @@ class StudentClusterScenariosTest {
     assertFalse(outcome instanceof CallOutcome.Ok, outcome::toString);
     for (NodeId id : lab.ids()) {
       assertTrue(lab.status(id).commitIndex() <= committed, () -> "" + lab.status(id));
-      assertEquals(value("before"), lab.machine(id).ask(new StateQuery.Get("k")));
+      assertEquals(value("before"), lab.machine(id).query(new StateQuery.Get("k")));
     }
   }
 
@@ -119,7 +120,7 @@ class StudentClusterScenariosTest {
     assertNotEquals(first, second);
     assertNotEquals(now, third);
     assertEquals(DONE, lab.client(6, othersThan(lab, now)).change(put("k", "third")));
-    assertEquals(value("third"), lab.machine(lab.leader()).ask(new StateQuery.Get("k")));
+    assertEquals(value("third"), lab.machine(lab.leader()).query(new StateQuery.Get("k")));
   }
 
   @ParameterizedTest
@@ -174,7 +175,7 @@ class StudentClusterScenariosTest {
     for (int client = 0; client < 3; client++) {
       for (int i = 0; i < 75; i++) {
         assertEquals(
-            value("v" + i), lab.machine(lab.leader()).ask(new StateQuery.Get(client + "/" + i)));
+            value("v" + i), lab.machine(lab.leader()).query(new StateQuery.Get(client + "/" + i)));
       }
     }
   }
@@ -203,7 +204,7 @@ class StudentClusterScenariosTest {
     for (int client = 0; client < 5; client++) {
       for (int i = 0; i < 30; i++) {
         assertEquals(
-            value("v" + i), lab.machine(lab.leader()).ask(new StateQuery.Get(client + "/" + i)));
+            value("v" + i), lab.machine(lab.leader()).query(new StateQuery.Get(client + "/" + i)));
       }
     }
   }

@@ -143,7 +143,7 @@ class TlsClusterTest {
     long before = complaints(cluster, why);
     try (Socket socket = new Socket(address.host(), address.port())) {
       socket.setSoTimeout(10_000);
-      Socket trusted = with.toServer(socket, Optional.empty());
+      Socket trusted = with.secureOutgoing(socket, Optional.empty());
       FrameStream stream = new FrameStream(trusted, socket, 1024, new TrafficCounters());
       stream.write(
           new Frame.Hello(

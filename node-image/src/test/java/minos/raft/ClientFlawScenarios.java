@@ -118,6 +118,6 @@ final class ClientFlawScenarios {
     machine.apply(3, mine);
     machine.apply(4, other);
     machine.apply(5, mine);
-    return machine.ask(new StateQuery.Get("k"));
+    return machine.query(new StateQuery.Get("k"));
   }
 }

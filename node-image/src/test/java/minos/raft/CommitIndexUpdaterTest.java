@@ -119,9 +119,11 @@ class CommitIndexUpdaterTest {
     UnsyncedWrites writes = new UnsyncedWrites(2, RaftRules.OF_THE_PAPER);
     long old =
         writes
-            .log(OptionalLong.empty(), List.of(SingleServer.entry(1, 3), SingleServer.entry(1, 4)))
+            .issueLogWrite(
+                OptionalLong.empty(), List.of(SingleServer.entry(1, 3), SingleServer.entry(1, 4)))
             .number();
-    long fresh = writes.log(OptionalLong.of(3), List.of(SingleServer.entry(2, 3))).number();
+    long fresh =
+        writes.issueLogWrite(OptionalLong.of(3), List.of(SingleServer.entry(2, 3))).number();
 
     writes.onPersisted(old);
     long afterOld = writes.durableIndex();

@@ -38,7 +38,7 @@ final class MembershipFlawScenarios {
   }
 
   private static RaftConfig config(Membership initial) {
-    return new RaftConfig(ME, Member.UNKNOWN, initial, RaftTimeouts.USUAL, 1 << 10, 1);
+    return new RaftConfig(ME, Member.UNKNOWN, initial, RaftTimeouts.DEFAULT, 1 << 10, 1);
   }
 
   private static Membership members(

@@ -113,17 +113,17 @@ class MembershipTest {
 
     assertEquals(
         Optional.of("the membership change names no server"),
-        new MembershipChange(new TreeMap<>(), new TreeMap<>(), set()).objectionIn(now));
+        new MembershipChange(new TreeMap<>(), new TreeMap<>(), set()).whyInvalid(now));
     assertEquals(
         Optional.of("anna cannot be added and removed in one change; remove it first"),
-        MembershipChange.add(ANNA, "a:1").and(MembershipChange.remove(ANNA)).objectionIn(now));
+        MembershipChange.add(ANNA, "a:1").and(MembershipChange.remove(ANNA)).whyInvalid(now));
     assertEquals(
         Optional.of("bert is a voter; remove it before you add it as a learner"),
-        MembershipChange.addLearner(BERT, "b:2").objectionIn(now));
+        MembershipChange.addLearner(BERT, "b:2").whyInvalid(now));
     assertEquals(
         Optional.of("the cluster would have no voters"),
-        MembershipChange.remove(ANNA).and(MembershipChange.remove(BERT)).objectionIn(now));
-    assertEquals(Optional.empty(), MembershipChange.remove(CARL).objectionIn(now), "already done");
+        MembershipChange.remove(ANNA).and(MembershipChange.remove(BERT)).whyInvalid(now));
+    assertEquals(Optional.empty(), MembershipChange.remove(CARL).whyInvalid(now), "already done");
   }
 
   private static SortedSet<NodeId> set(NodeId... ids) {

@@ -44,7 +44,7 @@ final class ScriptedCluster {
     this.settings = settings;
     List<NodeId> ids = IntStream.rangeClosed(1, servers).mapToObj(ScriptedCluster::node).toList();
     for (NodeId id : ids) {
-      start(new RaftConfig(id, ids, RaftTimeouts.USUAL, 1, 7));
+      start(new RaftConfig(id, ids, RaftTimeouts.DEFAULT, 1, 7));
     }
   }
 
@@ -60,7 +60,7 @@ final class ScriptedCluster {
   /** Starts another server, which waits until the cluster adds it. */
   ScriptedCluster start(int number) {
     RaftConfig config =
-        new RaftConfig(node(number), Member.UNKNOWN, Membership.EMPTY, RaftTimeouts.USUAL, 1, 7);
+        new RaftConfig(node(number), Member.UNKNOWN, Membership.EMPTY, RaftTimeouts.DEFAULT, 1, 7);
     start(config);
     return this;
   }

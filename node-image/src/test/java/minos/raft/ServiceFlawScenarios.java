@@ -86,7 +86,7 @@ final class ServiceFlawScenarios {
   private static Object replyAfterExpiry(RaftRules rules) {
     StateMachine machine = new StateMachine(rules);
     machine.apply(1, OPEN);
-    machine.passTimeTo(MINUTE);
+    machine.advanceTimeTo(MINUTE);
     return machine.apply(2, in(1, 1, new Change.Put("k", "v")));
   }
 
@@ -193,7 +193,7 @@ final class ServiceFlawScenarios {
     server.flush();
     server.ask(2, in(2, 1, new Change.Put("k", "v1")));
     server.flush();
-    return server.machine.ask(new StateQuery.Get("k"));
+    return server.machine.query(new StateQuery.Get("k"));
   }
 
   private static Object appliedOfAnUnreadableCommand(RaftRules rules) {

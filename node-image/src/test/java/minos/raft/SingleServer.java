@@ -46,7 +46,7 @@ final class SingleServer {
 
   static RaftConfig config(NodeId... others) {
     List<NodeId> all = Stream.concat(Stream.of(others), Stream.of(ME)).toList();
-    return new RaftConfig(ME, all, RaftTimeouts.USUAL, 1 << 10, 1);
+    return new RaftConfig(ME, all, RaftTimeouts.DEFAULT, 1 << 10, 1);
   }
 
   /** A log with one entry for each of these terms. */

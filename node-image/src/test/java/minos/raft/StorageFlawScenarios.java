@@ -193,7 +193,7 @@ final class StorageFlawScenarios {
   private static Object entriesInTwoFiles(RaftRules rules) throws IOException {
     VolatileDisk disk = new VolatileDisk(new MemoryDisk());
     DurableLog log = begun(disk, ONE_FOR_EACH, rules);
-    log.prepare(() -> {});
+    log.preallocate(() -> {});
     commit(log, Optional.empty(), 0, entry(1, 2, 10));
     disk.crash(ALL_LOST);
     return entries(disk, ONE_FOR_EACH, rules);

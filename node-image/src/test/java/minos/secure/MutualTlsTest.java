@@ -44,8 +44,8 @@ class MutualTlsTest {
     Path file = Files.writeString(folder.resolve("token"), " s3cret \n");
     Credentials credentials = new Credentials(Optional.empty(), Credentials.token(file));
 
-    credentials.admit(new Socket(), Optional.empty(), "s3cret");
-    credentials.admit(new Socket(), Optional.of("n2"), "s3cret");
+    credentials.authenticate(new Socket(), Optional.empty(), "s3cret");
+    credentials.authenticate(new Socket(), Optional.of("n2"), "s3cret");
 
     assertEquals("wrong token", refusal(credentials, Optional.empty(), "s3creT"));
     assertEquals("missing token", refusal(credentials, Optional.empty(), ""));
@@ -69,7 +69,8 @@ class MutualTlsTest {
   private static String refusal(Credentials credentials, Optional<String> server, String said) {
     return String.valueOf(
         assertThrows(
-                UntrustedPeerException.class, () -> credentials.admit(new Socket(), server, said))
+                UntrustedPeerException.class,
+                () -> credentials.authenticate(new Socket(), server, said))
             .getMessage());
   }
 

@@ -48,7 +48,7 @@ class FrameAssemblerTest {
     byte[] bytes = bytes(FRAMES);
 
     for (int from = 0; from < bytes.length; from += piece) {
-      assembler.take(
+      assembler.accept(
           ByteBuffer.wrap(bytes, from, Math.min(piece, bytes.length - from)), taken::add);
     }
 
@@ -61,9 +61,9 @@ class FrameAssemblerTest {
   void use_the_shared_buffer_limit_while_they_are_long_and_incomplete() throws IOException {
     byte[] bytes = bytes(List.of(LONG));
 
-    assembler.take(ByteBuffer.wrap(bytes, 0, 10), taken::add);
+    assembler.accept(ByteBuffer.wrap(bytes, 0, 10), taken::add);
     long meanwhile = room.taken;
-    assembler.take(ByteBuffer.wrap(bytes, 10, bytes.length - 10), taken::add);
+    assembler.accept(ByteBuffer.wrap(bytes, 10, bytes.length - 10), taken::add);
 
     assertEquals(bytes.length - Integer.BYTES, meanwhile);
     assertEquals(0, room.taken);
@@ -75,7 +75,7 @@ class FrameAssemblerTest {
     room.left = 1000;
 
     assertThrows(
-        IOException.class, () -> assembler.take(ByteBuffer.wrap(bytes, 0, 10), taken::add));
+        IOException.class, () -> assembler.accept(ByteBuffer.wrap(bytes, 0, 10), taken::add));
   }
 
   @ParameterizedTest
@@ -84,14 +84,14 @@ class FrameAssemblerTest {
     byte[] claim = ByteBuffer.allocate(Integer.BYTES).putInt(length).array();
 
     assertThrows(
-        MalformedBytesException.class, () -> assembler.take(ByteBuffer.wrap(claim), taken::add));
+        MalformedBytesException.class, () -> assembler.accept(ByteBuffer.wrap(claim), taken::add));
 
     FrameAssembler slow = new FrameAssembler(MAX_BYTES, room, traffic);
     assertThrows(
         MalformedBytesException.class,
         () -> {
           for (byte one : claim) {
-            slow.take(ByteBuffer.wrap(new byte[] {one}), taken::add);
+            slow.accept(ByteBuffer.wrap(new byte[] {one}), taken::add);
           }
         });
   }
@@ -103,7 +103,7 @@ class FrameAssemblerTest {
     assertThrows(
         IOException.class,
         () ->
-            assembler.take(
+            assembler.accept(
                 ByteBuffer.wrap(bytes),
                 frame -> {
                   taken.add(frame);

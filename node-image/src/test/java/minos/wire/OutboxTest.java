@@ -20,8 +20,8 @@ class OutboxTest {
   @Test
   void gives_everything_at_once_in_order() throws InterruptedException {
     Outbox outbox = new Outbox(10, MANY_BYTES);
-    outbox.addNewest(frame(1));
-    outbox.addNewest(frame(2));
+    outbox.addDroppingOldest(frame(1));
+    outbox.addDroppingOldest(frame(2));
 
     assertEquals(List.of(frame(1), frame(2)), outbox.takeAll(0));
     assertEquals(List.of(), outbox.takeAll(0));
@@ -41,9 +41,9 @@ class OutboxTest {
   @Test
   void drops_the_oldest_for_the_newest_when_asked_to() throws InterruptedException {
     Outbox outbox = new Outbox(2, MANY_BYTES);
-    outbox.addNewest(frame(1));
-    outbox.addNewest(frame(2));
-    outbox.addNewest(frame(3));
+    outbox.addDroppingOldest(frame(1));
+    outbox.addDroppingOldest(frame(2));
+    outbox.addDroppingOldest(frame(3));
 
     assertEquals(List.of(frame(2), frame(3)), outbox.takeAll(0));
   }

@@ -37,7 +37,8 @@ final class FetchedJdbcDrivers {
         jars.add(jar.toUri().toURL());
       }
     }
-    // Its drivers are used until Minos ends. Without our SLF4J, they would log to the terminal.
+    // The loader stays open, since its drivers are used until Minos ends. Without our SLF4J, they
+    // would log to the terminal.
     URLClassLoader loader =
         new URLClassLoader(jars.toArray(URL[]::new), FetchedJdbcDrivers.class.getClassLoader());
     for (Driver driver : ServiceLoader.load(Driver.class, loader)) {
@@ -45,7 +46,7 @@ final class FetchedJdbcDrivers {
     }
   }
 
-  /** A driver that {@link DriverManager} accepts: it refuses those of other class loaders. */
+  /** A wrapper for {@link DriverManager}, which refuses drivers from other class loaders. */
   private record Delegate(Driver driver) implements Driver {
     @Override
     public @Nullable Connection connect(String url, Properties info) throws SQLException {

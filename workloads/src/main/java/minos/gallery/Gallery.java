@@ -33,9 +33,7 @@ record Gallery(List<GalleryStore> stores) {
     }
   }
 
-  /**
-   * @param root with a folder for each store
-   */
+  /** Reads a gallery from a folder that has a subfolder for each store. */
   static Gallery read(Path root) throws IOException, MalformedYamlException {
     List<GalleryStore> stores = new ArrayList<>();
     for (Path folder : Folders.children(root)) {

@@ -9,53 +9,55 @@ import minos.cluster.ObservedViolation;
 /**
  * A known bug in one version of a store, and how Minos finds it.
  *
- * @param version that has the bug
- * @param known what clients see, and where it was reported
- * @param fixed the first version without it; empty if unknown
- * @param options of {@code minos run} that find it, by name without dashes
- * @param attempts number of runs of which at least one finds it
- * @param clean a run that is valid and so shows that only the bug makes the difference
- * @param quick whether the short suite has it
+ * @param version the version that has the bug
+ * @param knownBug what clients see, and where it was reported
+ * @param fixedVersion the first version without the bug; empty if unknown
+ * @param options the {@code minos run} options that find the bug, by name without dashes
+ * @param attempts the number of runs within which the bug is found
+ * @param cleanRun a control run that is valid, and so shows that only the bug makes the difference
+ * @param quick whether the short suite includes this bug
  */
 record GalleryBug(
     String version,
-    KnownBug known,
+    KnownBug knownBug,
     Symptoms symptoms,
-    String fixed,
+    String fixedVersion,
     Map<String, String> options,
     int attempts,
-    CleanRun clean,
+    CleanRun cleanRun,
     boolean quick) {
 
   /**
    * How a violation is recognized as this bug.
    *
-   * @param shows the anomalies or findings by which Minos reports it
-   * @param needs faults without which a violation is something else; empty if it needs none
+   * @param expectedAnomalies the anomalies or findings by which Minos reports the bug
+   * @param triggerFaults faults of which at least one must have been injected; empty if the bug
+   *     needs none
    */
-  record Symptoms(List<String> shows, List<String> needs) {
-    boolean match(ObservedViolation found) {
-      return hasNeededFault(found.faults())
-          && !found.anomalies().isEmpty()
-          && shows.containsAll(found.anomalies());
+  record Symptoms(List<String> expectedAnomalies, List<String> triggerFaults) {
+    boolean match(ObservedViolation violation) {
+      return hasNeededFault(violation.faults())
+          && !violation.anomalies().isEmpty()
+          && expectedAnomalies.containsAll(violation.anomalies());
     }
 
     private boolean hasNeededFault(Set<String> injected) {
-      return needs.isEmpty()
-          || injected.stream().anyMatch(fault -> needs.stream().anyMatch(fault::startsWith));
+      return triggerFaults.isEmpty()
+          || injected.stream()
+              .anyMatch(fault -> triggerFaults.stream().anyMatch(fault::startsWith));
     }
   }
 
   /**
-   * The run that has to be valid.
+   * The control run, which has to be valid.
    *
-   * @param options all of {@code minos run}, not only those that differ
+   * @param options the complete {@code minos run} options, not only the differences
    */
   record CleanRun(String version, Map<String, String> options) {}
 
   /** Whether a run of this version found this bug and nothing else. */
-  boolean explains(ObservedViolation found) {
-    return found.workload().equals(options.getOrDefault("workload", found.workload()))
-        && symptoms.match(found);
+  boolean explains(ObservedViolation violation) {
+    return violation.workload().equals(options.getOrDefault("workload", violation.workload()))
+        && symptoms.match(violation);
   }
 }

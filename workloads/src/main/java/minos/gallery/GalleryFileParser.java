@@ -17,8 +17,8 @@ import minos.yaml.YamlFields;
 import minos.yaml.YamlParser;
 
 /**
- * Parses {@code gallery.yaml}, which stands beside the description of a store; reports each mistake
- * with its line and how to correct it.
+ * Parses {@code gallery.yaml}, which is in the same folder as a store's description; reports each
+ * mistake with its line and how to correct it.
  */
 record GalleryFileParser(YamlFields root, Path folder) {
   static final String FILE = "gallery.yaml";
@@ -42,16 +42,16 @@ record GalleryFileParser(YamlFields root, Path folder) {
   private static final String PACKAGE = "(@[\\w.-]+/)?[\\w.-]+@\\d[\\w.-]*";
   private static final String CONDA_PACKAGE = "[\\w.-]+=\\d[\\w.]*";
 
-  /**
-   * @param folder of the store
-   */
+  /** Reads the gallery file in a store's folder. */
   static GalleryStore read(Path folder) throws IOException, MalformedYamlException {
     Path file = folder.resolve(FILE);
     return read(file.toString(), TextFiles.read(file), folder);
   }
 
   /**
-   * @param file name for messages
+   * Parses the content of a gallery file.
+   *
+   * @param file the file name for messages
    */
   static GalleryStore read(String file, String text, Path folder) {
     YamlFields root =
@@ -66,11 +66,11 @@ record GalleryFileParser(YamlFields root, Path folder) {
 
   private GalleryStore store() {
     List<GalleryVersion> versions = new ArrayList<>();
-    for (YamlFields part : root.parts(VERSIONS)) {
-      Map<String, YamlFields> named = new LinkedHashMap<>();
-      part.keys().forEach(name -> named.put(name, part.part(name)));
-      named.forEach((name, keys) -> {
-        YamlFields original = named.getOrDefault(withoutVariant(name), keys);
+    for (YamlFields section : root.sections(VERSIONS)) {
+      Map<String, YamlFields> fieldsByVersion = new LinkedHashMap<>();
+      section.keys().forEach(name -> fieldsByVersion.put(name, section.section(name)));
+      fieldsByVersion.forEach((name, keys) -> {
+        YamlFields original = fieldsByVersion.getOrDefault(withoutVariant(name), keys);
         versions.add(version(name, keys, namesPackages(keys) ? keys : original));
       });
     }
@@ -78,7 +78,8 @@ record GalleryFileParser(YamlFields root, Path folder) {
       throw root.error(VERSIONS, "is missing; add one, such as '1.0: {debian: store}'");
     }
     List<String> names = versions.stream().map(GalleryVersion::name).toList();
-    List<GalleryBug> bugs = root.parts("bugs").stream().map(part -> bug(part, names)).toList();
+    List<GalleryBug> bugs =
+        root.sections("bugs").stream().map(section -> bug(section, names)).toList();
     return new GalleryStore(
         folder.getFileName().toString(),
         folder,
@@ -98,8 +99,8 @@ record GalleryFileParser(YamlFields root, Path folder) {
    */
   private GalleryVersion version(String name, YamlFields keys, YamlFields packages) {
     keys.requireKnownKeys(List.of(DEBIAN, RELEASE, MAVEN, NPM, CONDA, DESCRIPTION, VARIABLES));
-    List<String> debian = packages.texts(DEBIAN);
-    if (!debian.isEmpty() && packages.text(RELEASE).isEmpty()) {
+    List<String> debian = packages.strings(DEBIAN);
+    if (!debian.isEmpty() && packages.string(RELEASE).isEmpty()) {
       throw packages.error(
           DEBIAN, "needs 'release', the Debian release that has it, such as bookworm");
     }
@@ -112,13 +113,13 @@ record GalleryFileParser(YamlFields root, Path folder) {
           VERSIONS,
           "has nothing to fetch for '" + name + "'; add 'debian', 'maven', 'npm' or 'conda'");
     }
-    String usual = root.required(DESCRIPTION, "store.yaml");
+    String defaultValue = root.required(DESCRIPTION, "store.yaml");
     return new GalleryVersion(
         name,
-        described(keys, keys.text(DESCRIPTION).orElse(usual)),
-        texts(keys, VARIABLES),
+        requireDescriptionFile(keys, keys.string(DESCRIPTION).orElse(defaultValue)),
+        stringMap(keys, VARIABLES),
         new StorePackages(
-            debian, packages.text(RELEASE).orElse(""), withoutVariant(name), maven, npm, conda));
+            debian, packages.string(RELEASE).orElse(""), withoutVariant(name), maven, npm, conda));
   }
 
   /**
@@ -129,71 +130,74 @@ record GalleryFileParser(YamlFields root, Path folder) {
     return version.replaceFirst("-.*", "");
   }
 
-  private String described(YamlFields keys, String file) {
+  private String requireDescriptionFile(YamlFields keys, String file) {
     if (!Files.isRegularFile(folder.resolve(file))) {
-      YamlFields place = keys.has(DESCRIPTION) ? keys : root;
-      throw place.error(DESCRIPTION, "is '" + file + "', which is not in the same folder");
+      YamlFields errorLocation = keys.has(DESCRIPTION) ? keys : root;
+      throw errorLocation.error(DESCRIPTION, "is '" + file + "', which is not in the same folder");
     }
     return file;
   }
 
-  private GalleryBug bug(YamlFields part, List<String> versions) {
-    part.requireKnownKeys(
+  private GalleryBug bug(YamlFields section, List<String> versions) {
+    section.requireKnownKeys(
         VERSION, "violation", "shows", "fixed", "report", RUN, "needs", ATTEMPTS, CLEAN, "quick");
-    String version = known(part, part.required(VERSION, versions.getFirst()), versions);
-    Map<String, String> options = texts(part, RUN);
-    List<String> shows = part.texts("shows");
+    String version =
+        requireKnownVersion(section, section.required(VERSION, versions.getFirst()), versions);
+    Map<String, String> options = stringMap(section, RUN);
+    List<String> shows = section.strings("shows");
     if (shows.isEmpty()) {
-      throw part.error("shows", "is missing; add how Minos names the violation: [stale read]");
+      throw section.error("shows", "is missing; add how Minos names the violation: [stale read]");
     }
     return new GalleryBug(
         version,
         new KnownBug(
-            part.required("violation", "reads return old values"),
-            part.required("report", "https://example.org/issues/1")),
-        new GalleryBug.Symptoms(shows, part.texts("needs")),
-        part.text("fixed").orElse(""),
+            section.required("violation", "reads return old values"),
+            section.required("report", "https://example.org/issues/1")),
+        new GalleryBug.Symptoms(shows, section.strings("needs")),
+        section.string("fixed").orElse(""),
         options,
-        count(part, ATTEMPTS, 3),
-        clean(part, version, options, versions),
-        part.flag("quick"));
+        count(section, ATTEMPTS, 3),
+        parseCleanRun(section, version, options, versions),
+        section.flag("quick"));
   }
 
-  private static GalleryBug.CleanRun clean(
-      YamlFields part, String version, Map<String, String> options, List<String> versions) {
-    List<YamlFields> parts = part.parts(CLEAN);
-    if (parts.isEmpty()) {
-      throw part.error(CLEAN, "is missing; add a run without the bug: {version: 2.0}");
+  private static GalleryBug.CleanRun parseCleanRun(
+      YamlFields section, String version, Map<String, String> options, List<String> versions) {
+    List<YamlFields> sections = section.sections(CLEAN);
+    if (sections.isEmpty()) {
+      throw section.error(CLEAN, "is missing; add a run without the bug: {version: 2.0}");
     }
-    YamlFields clean = parts.getFirst();
+    YamlFields clean = sections.getFirst();
     clean.requireKnownKeys(List.of(VERSION, RUN));
     Map<String, String> combined = new LinkedHashMap<>(options);
-    combined.putAll(texts(clean, RUN));
+    combined.putAll(stringMap(clean, RUN));
     return new GalleryBug.CleanRun(
-        known(clean, clean.text(VERSION).orElse(version), versions), combined);
+        requireKnownVersion(clean, clean.string(VERSION).orElse(version), versions), combined);
   }
 
-  private static String known(YamlFields part, String version, List<String> versions) {
+  private static String requireKnownVersion(
+      YamlFields section, String version, List<String> versions) {
     if (!versions.contains(version)) {
-      throw part.error(
+      throw section.error(
           VERSION, "is an " + ClosestMatch.unknownMessage("version", version, versions));
     }
     return version;
   }
 
-  private static Map<String, String> texts(YamlFields part, String key) {
+  private static Map<String, String> stringMap(YamlFields section, String key) {
     Map<String, String> options = new LinkedHashMap<>();
-    for (YamlFields run : part.parts(key)) {
+    for (YamlFields run : section.sections(key)) {
       for (String option : run.keys()) {
-        options.put(option, String.join(",", run.texts(option)));
+        options.put(option, String.join(",", run.strings(option)));
       }
     }
     return options;
   }
 
-  private static int count(YamlFields part, String key, int usual) {
-    return part.matching(key, "[1-9]\\d?", "expected a number from 1 to 99")
+  private static int count(YamlFields section, String key, int defaultValue) {
+    return section
+        .matching(key, "[1-9]\\d?", "expected a number from 1 to 99")
         .map(Integer::parseInt)
-        .orElse(usual);
+        .orElse(defaultValue);
   }
 }

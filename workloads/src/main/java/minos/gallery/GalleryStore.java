@@ -11,11 +11,11 @@ import minos.text.ClosestMatch;
 /**
  * A store of the gallery.
  *
- * @param name of its folder
+ * @param name the name of its folder
  * @param promise what it promises to clients, in a few words
  * @param minNodes the smallest number of nodes with which it starts
  * @param needsContainers whether its servers are only installed in its image
- * @param versions the oldest first
+ * @param versions its versions, oldest first
  */
 record GalleryStore(
     String name,
@@ -40,7 +40,7 @@ record GalleryStore(
   }
 
   /** The value of {@code --system} for a version: {@code nats@2.9.10}. */
-  String system(String version) {
+  String systemName(String version) {
     return name + "@" + version;
   }
 
@@ -49,14 +49,14 @@ record GalleryStore(
         ? "promises " + promise
         : "known bug: "
             + bugs(version).stream()
-                .map(bug -> bug.known().violation())
+                .map(bug -> bug.knownBug().violation())
                 .collect(Collectors.joining("; "));
   }
 
   Optional<KnownBug> explain(GalleryVersion version, ObservedViolation violation) {
     return bugs(version).stream()
         .filter(bug -> bug.explains(violation))
-        .map(GalleryBug::known)
+        .map(GalleryBug::knownBug)
         .findFirst();
   }
 }

@@ -32,7 +32,7 @@ final class GallerySystem extends DescribedStoreSystem {
   private final GalleryStore store;
   private final GalleryVersion version;
   private final StoreCache cache;
-  private final StoreDescription described;
+  private final StoreDescription storeDescription;
 
   GallerySystem(GalleryStore store, GalleryVersion version, StoreCache cache) {
     this(
@@ -43,12 +43,15 @@ final class GallerySystem extends DescribedStoreSystem {
   }
 
   private GallerySystem(
-      GalleryStore store, GalleryVersion version, StoreCache cache, StoreDescription described) {
-    super(described);
+      GalleryStore store,
+      GalleryVersion version,
+      StoreCache cache,
+      StoreDescription storeDescription) {
+    super(storeDescription);
     this.store = store;
     this.version = version;
     this.cache = cache;
-    this.described = described;
+    this.storeDescription = storeDescription;
   }
 
   private static StoreDescription read(Path file, Map<String, String> variables) {
@@ -69,7 +72,8 @@ final class GallerySystem extends DescribedStoreSystem {
         store,
         version,
         cache,
-        StoreDescriptionParser.reread(described, new StoreChoices(variables, choices.counts())));
+        StoreDescriptionParser.reread(
+            storeDescription, new StoreChoices(variables, choices.counts())));
   }
 
   @Override
@@ -89,7 +93,7 @@ final class GallerySystem extends DescribedStoreSystem {
 
   @Override
   public String name() {
-    return store.system(version.name());
+    return store.systemName(version.name());
   }
 
   @Override
@@ -108,7 +112,7 @@ final class GallerySystem extends DescribedStoreSystem {
         .findFirst()
         .or(() ->
             store.bugs().stream()
-                .map(GalleryBug::clean)
+                .map(GalleryBug::cleanRun)
                 .filter(run -> run.version().equals(version.name()))
                 .map(GalleryBug.CleanRun::options)
                 .findFirst())
@@ -129,7 +133,9 @@ final class GallerySystem extends DescribedStoreSystem {
 
   @Override
   public Optional<String> unavailable(World world) {
-    return cache.unavailable(store.name(), version.packages()).or(() -> super.unavailable(world));
+    return cache
+        .unavailableReason(store.name(), version.packages())
+        .or(() -> super.unavailable(world));
   }
 
   @Override

@@ -21,7 +21,7 @@ public final class GallerySystems implements VersionedSystems {
     Map<String, String> summaries = new LinkedHashMap<>();
     for (GalleryStore store : Installed.GALLERY.stores()) {
       for (GalleryVersion version : store.versions()) {
-        summaries.put(store.system(version.name()), system(store, version).summary());
+        summaries.put(store.systemName(version.name()), system(store, version).summary());
       }
     }
     return summaries;

@@ -28,7 +28,9 @@ import minos.sim.SimulatedStore;
  * adapter is compiled against it, when its first cluster starts.
  */
 final class SimulatedGallerySystem extends SimulatedStore {
-  /** Loaded once, since every run would otherwise begin with code that is not compiled yet. */
+  /**
+   * Loaded once, since every run would otherwise start with code that the JIT has not compiled yet.
+   */
   private static final Map<String, Class<?>> ADAPTERS = new HashMap<>();
 
   private final GalleryStore store;
@@ -37,15 +39,15 @@ final class SimulatedGallerySystem extends SimulatedStore {
 
   SimulatedGallerySystem(GalleryStore store, GalleryVersion version, StoreCache cache) {
     super(
-        store.system(version.name()),
-        setup -> create(store, version, withOwnCompiler(cache), setup.progress()));
+        store.systemName(version.name()),
+        setup -> create(store, version, withCurrentJdk(cache), setup.progress()));
     this.store = store;
     this.version = version;
-    this.cache = withOwnCompiler(cache);
+    this.cache = withCurrentJdk(cache);
   }
 
   /** The {@code javac} on the path may be too old for the classes of Minos. */
-  private static StoreCache withOwnCompiler(StoreCache cache) {
+  private static StoreCache withCurrentJdk(StoreCache cache) {
     return new StoreCache(
         cache.root(),
         Path.of(System.getProperty("java.home"), "bin") + File.pathSeparator + cache.path());
@@ -54,7 +56,7 @@ final class SimulatedGallerySystem extends SimulatedStore {
   private static SimSystem<?> create(
       GalleryStore store, GalleryVersion version, StoreCache cache, StartProgress progress)
       throws ClusterFailed {
-    String name = store.system(version.name());
+    String name = store.systemName(version.name());
     try {
       return (SimSystem<?>) adapter(store, version, cache, progress).getConstructor().newInstance();
     } catch (PackagesUnavailableException e) {
@@ -67,13 +69,17 @@ final class SimulatedGallerySystem extends SimulatedStore {
   private static synchronized Class<?> adapter(
       GalleryStore store, GalleryVersion version, StoreCache cache, StartProgress progress)
       throws PackagesUnavailableException, IOException, ClassNotFoundException {
-    String key = cache.root() + " " + store.system(version.name());
+    String key = cache.root() + " " + store.systemName(version.name());
     Class<?> adapter = ADAPTERS.get(key);
     if (adapter == null) {
-      String minos = ClassPaths.of(SimSystem.class, Cluster.class, Op.class);
+      String minosClassPath = ClassPaths.of(SimSystem.class, Cluster.class, Op.class);
       Path folder =
           cache.provide(
-              store.name(), version.packages(), store.folder(), Optional.of(minos), progress);
+              store.name(),
+              version.packages(),
+              store.folder(),
+              Optional.of(minosClassPath),
+              progress);
       adapter =
           new LibraryLoader(folder.resolve("lib"))
               .loadClass(version.description().replace(".java", ""));
@@ -92,7 +98,7 @@ final class SimulatedGallerySystem extends SimulatedStore {
     return true;
   }
 
-  /** Those that find the known bug; a version without one gets all the usual faults. */
+  /** The options that find the known bug; a version without a known bug gets the default faults. */
   @Override
   public Map<String, String> defaultOptions() {
     return store.bugs(version).stream().map(GalleryBug::options).findFirst().orElse(Map.of());
@@ -105,12 +111,12 @@ final class SimulatedGallerySystem extends SimulatedStore {
 
   @Override
   public Optional<String> unavailable(World world) {
-    return cache.unavailable(store.name(), version.packages());
+    return cache.unavailableReason(store.name(), version.packages());
   }
 
   /**
-   * Loads the classes and jars of a folder. Of the class path it sees only Minos and SLF4J, since
-   * that may have another version of the library.
+   * Loads the classes and jars of a folder. It takes only Minos and SLF4J from the class path,
+   * which may contain another version of the library.
    */
   private static final class LibraryLoader extends URLClassLoader {
     LibraryLoader(Path folder) throws IOException {

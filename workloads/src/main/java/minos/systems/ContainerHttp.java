@@ -25,6 +25,8 @@ public record ContainerHttp(Containers containers, int port) {
   }
 
   /**
+   * Sends a request without additional headers.
+   *
    * @throws FaultNotInjected if the node does not answer in time
    */
   public Answer ask(String node, String method, String path, String body, Duration patience)
@@ -33,8 +35,10 @@ public record ContainerHttp(Containers containers, int port) {
   }
 
   /**
-   * @param path with the query
-   * @param headers besides those that every request has
+   * Sends a request and waits for the response.
+   *
+   * @param path the path, including the query
+   * @param headers headers in addition to Host and Content-Length
    * @throws FaultNotInjected if the node does not answer in time
    */
   public Answer ask(
@@ -47,7 +51,7 @@ public record ContainerHttp(Containers containers, int port) {
       throws FaultNotInjected {
     HostHttp.Response response =
         new HostHttp(containers.host(node).orElseThrow(), port)
-            .ask(method, path, headers, body, patience);
+            .send(method, path, headers, body, patience);
     return new Answer(response.status(), response.body());
   }
 }

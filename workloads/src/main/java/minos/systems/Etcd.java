@@ -32,9 +32,9 @@ public final class Etcd implements SystemUnderTest {
   private static final String DESCRIPTION = "etcd.yaml";
 
   /** Delays parsing the store description until this system is used. */
-  private static final class Described {
+  private static final class LazySystem {
     static final DescribedStoreSystem SYSTEM =
-        DescribedStoreSystem.described(DESCRIPTION, BundledText.of(Etcd.class, DESCRIPTION));
+        DescribedStoreSystem.fromDescription(DESCRIPTION, BundledText.of(Etcd.class, DESCRIPTION));
   }
 
   @Override
@@ -64,13 +64,15 @@ public final class Etcd implements SystemUnderTest {
 
   @Override
   public Optional<String> refuses(String workload) {
-    List<String> served = Described.SYSTEM.workloads();
-    return served.contains(workload) ? Optional.empty() : Optional.of(String.join(", ", served));
+    List<String> supportedWorkloads = LazySystem.SYSTEM.workloads();
+    return supportedWorkloads.contains(workload)
+        ? Optional.empty()
+        : Optional.of(String.join(", ", supportedWorkloads));
   }
 
   @Override
   public Map<Capability, String> lacks(World world) {
-    Map<Capability, String> lacks = Described.SYSTEM.lacks(world);
+    Map<Capability, String> lacks = LazySystem.SYSTEM.lacks(world);
     lacks.put(Capability.CLOCK_RATE, "libfaketime has no effect on Go programs");
     return lacks;
   }
@@ -82,12 +84,13 @@ public final class Etcd implements SystemUnderTest {
 
   @Override
   public Map<Capability, String> means(World world) {
-    return Described.SYSTEM.means(world);
+    return LazySystem.SYSTEM.means(world);
   }
 
   @Override
-  public List<String> removeLeftovers(World world, List<BrokenOff> broken) throws ClusterFailed {
-    return ContainerCluster.removeLeftovers(broken);
+  public List<String> removeLeftovers(World world, List<BrokenOff> abandonedRuns)
+      throws ClusterFailed {
+    return ContainerCluster.removeLeftovers(abandonedRuns);
   }
 
   @Override
@@ -95,7 +98,7 @@ public final class Etcd implements SystemUnderTest {
     if (setup.deployment().image().isEmpty()) {
       ensureImage(setup.progress());
     }
-    return Described.SYSTEM.start(setup, time);
+    return LazySystem.SYSTEM.start(setup, time);
   }
 
   private static void ensureImage(StartProgress progress) throws ClusterFailed {

@@ -11,29 +11,30 @@ import minos.host.net.HostHttp;
 
 /** Sends commands for fault injection to the admin endpoint of a node of the reference store. */
 record HttpNodeControl(String node, NodeHttp http) implements NodeControl {
-  private static final Duration PATIENCE = Duration.ofSeconds(3);
+  private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(3);
 
-  private JsonNode post(String order) throws FaultNotInjected {
+  private JsonNode post(String command) throws FaultNotInjected {
     try {
-      HostHttp.Response answer = http.ask(node, "POST", "/sabotage", order, PATIENCE);
+      HostHttp.Response answer = http.send(node, "POST", "/sabotage", command, REQUEST_TIMEOUT);
       JsonNode json = JSON.readTree(answer.body());
       if (answer.status() != 200 || json == null) {
         throw new FaultNotInjected(
-            "%s rejected the fault command '%s': %s".formatted(node, order, answer.body().strip()));
+            "%s rejected the fault command '%s': %s"
+                .formatted(node, command, answer.body().strip()));
       }
       return json;
     } catch (IOException e) {
       throw new FaultNotInjected(
-          "%s gave no valid answer to the fault command '%s': %s".formatted(node, order, e), e);
+          "%s gave no valid answer to the fault command '%s': %s".formatted(node, command, e), e);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
-      throw new FaultNotInjected("interrupted while sending '" + order + "' to " + node, e);
+      throw new FaultNotInjected("interrupted while sending '" + command + "' to " + node, e);
     }
   }
 
   @Override
-  public Report obey(String order) throws FaultNotInjected {
-    JsonNode json = post(order);
+  public Report obey(String command) throws FaultNotInjected {
+    JsonNode json = post(command);
     return new Report(
         json.path("disk").asText(),
         json.path("armed").asText(),

@@ -19,12 +19,14 @@ import minos.time.BlockingWork;
 /** Finds the leader by asking all nodes for their status over HTTP. */
 public final class LeaderLookup implements AutoCloseable {
   /** A node that takes longer is down or paused. */
-  private static final Duration PATIENCE = Duration.ofMillis(400);
+  private static final Duration STATUS_TIMEOUT = Duration.ofMillis(400);
 
   private final NodeHttp http;
   private final StatusRequest status;
 
   /**
+   * Creates a lookup for nodes in containers.
+   *
    * @param endpoints HTTP address of each node, by its name
    * @param within used for nodes that are partitioned from their clients
    */
@@ -33,9 +35,7 @@ public final class LeaderLookup implements AutoCloseable {
     this(new NodeHttp(endpoints, within.containers(), within.port()), status);
   }
 
-  /**
-   * @param http closed with this object
-   */
+  /** Creates a lookup that closes the given HTTP client when it is closed. */
   LeaderLookup(NodeHttp http, StatusRequest status) {
     this.http = http;
     this.status = status;
@@ -54,8 +54,8 @@ public final class LeaderLookup implements AutoCloseable {
             "/v3/maintenance/status",
             "{}",
             status -> {
-              String own = status.path("header").path("member_id").asText();
-              return !own.isEmpty() && own.equals(status.path("leader").asText())
+              String memberId = status.path("header").path("member_id").asText();
+              return !memberId.isEmpty() && memberId.equals(status.path("leader").asText())
                   ? OptionalLong.of(status.path("raftTerm").asLong())
                   : OptionalLong.empty();
             });
@@ -75,11 +75,11 @@ public final class LeaderLookup implements AutoCloseable {
 
   /** The nodes that claim to be leader; the one with the highest term first. */
   public List<String> claimedLeaders() {
-    List<CompletableFuture<Optional<Claim>>> asked =
+    List<CompletableFuture<Optional<Claim>>> pendingClaims =
         http.endpoints().keySet().stream()
             .map(node -> CompletableFuture.supplyAsync(() -> claim(node), BlockingWork::start))
             .toList();
-    return asked.stream()
+    return pendingClaims.stream()
         .map(CompletableFuture::join)
         .flatMap(Optional::stream)
         .sorted(Comparator.comparingLong(Claim::term).reversed())
@@ -90,7 +90,8 @@ public final class LeaderLookup implements AutoCloseable {
   /** Empty if the node does not lead, or does not answer. */
   private Optional<Claim> claim(String node) {
     try {
-      String body = http.ask(node, status.method(), status.path(), status.body(), PATIENCE).body();
+      String body =
+          http.send(node, status.method(), status.path(), status.body(), STATUS_TIMEOUT).body();
       OptionalLong term = status.leaderTerm().apply(JSON.readTree(body));
       return term.isPresent() ? Optional.of(new Claim(node, term.getAsLong())) : Optional.empty();
     } catch (FaultNotInjected | IOException | InterruptedException | RuntimeException e) {

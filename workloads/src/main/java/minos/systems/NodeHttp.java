@@ -16,11 +16,11 @@ import minos.host.cluster.Servers;
 import minos.host.net.HostHttp;
 
 /**
- * Sends HTTP requests to nodes: directly, or from the host of a node that a partition keeps from
- * its clients.
+ * Sends HTTP requests to nodes: directly, or from the node's own host if the node is partitioned
+ * from its clients.
  *
- * @param endpoints where this machine reaches each node
- * @param port of the same endpoint on the host of a node
+ * @param endpoints the address at which this machine reaches each node
+ * @param port the port of the same endpoint on a node's host
  */
 record NodeHttp(
     Map<String, InetSocketAddress> endpoints, Servers servers, int port, HttpClient client) {
@@ -33,13 +33,15 @@ record NodeHttp(
   }
 
   /**
-   * @param timeout for the connection and the response together
+   * Sends a request and waits for the response.
+   *
+   * @param timeout the total time limit for connecting and for the response
    */
-  HostHttp.Response ask(String node, String method, String path, String body, Duration timeout)
+  HostHttp.Response send(String node, String method, String path, String body, Duration timeout)
       throws FaultNotInjected, IOException, InterruptedException {
     if (servers.keepsClientsFrom(node)) {
       return new HostHttp(servers.host(node).orElseThrow(), port)
-          .ask(method, path, Map.of(), body, timeout);
+          .send(method, path, Map.of(), body, timeout);
     }
     InetSocketAddress address = Objects.requireNonNull(endpoints.get(node));
     URI uri =

@@ -14,7 +14,7 @@ public final class OpArguments {
   }
 
   public static String text(Op op) {
-    return OperationArguments.text(op);
+    return OperationArguments.stringValue(op);
   }
 
   public static long number(Op op, @Nullable Object value) {
@@ -26,8 +26,10 @@ public final class OpArguments {
   }
 
   /**
-   * @param object kind of object, in the plural
-   * @param known operations of that kind
+   * Creates the exception for an unsupported operation.
+   *
+   * @param object the kind of object, in the plural
+   * @param known the operations that this kind supports
    */
   public static IllegalArgumentException unknown(Op op, String object, String known) {
     return new IllegalArgumentException(

@@ -34,16 +34,16 @@ import minos.time.Time;
 
 /** The reference store: a key-value store on Raft that comes with Minos. */
 public final class RaftKv implements SystemUnderTest {
-  private static final String NO_LOSS =
+  private static final String NO_NODE_LOSS_REASON =
       "a run must end with all nodes up; use wipe to lose a node's data";
 
-  private static final String ONE_VERSION = "raft-kv has only the version that Minos brings";
+  private static final String NO_UPGRADE_REASON = "raft-kv has only the version that Minos brings";
 
-  /** Workloads that only run with {@code --system maelstrom}. */
-  private static final Set<String> OF_OTHER_STORES =
+  /** Workloads for other kinds of stores, which raft-kv does not support. */
+  private static final Set<String> UNSUPPORTED_WORKLOADS =
       Set.of("bank", "long-fork", "monotonic", "adya-g2", "watch", "revisions", "kafka-txn");
 
-  private static final Set<String> MAELSTROM = Set.copyOf(new Maelstrom().workloads());
+  private static final Set<String> MAELSTROM_WORKLOADS = Set.copyOf(new Maelstrom().workloads());
 
   @Override
   public String name() {
@@ -60,7 +60,7 @@ public final class RaftKv implements SystemUnderTest {
     return true;
   }
 
-  /** Replicas hide what one node loses, so only a power loss of all tests durability. */
+  /** Replicas hide what one node loses, so only a power loss of all nodes tests durability. */
   @Override
   public Map<String, String> defaultOptions() {
     return Map.of(
@@ -91,13 +91,13 @@ public final class RaftKv implements SystemUnderTest {
                 Flaw.Card::id,
                 card ->
                     card.shows().stream()
-                        .map(sight -> sight.name().toLowerCase(Locale.ROOT))
+                        .map(visibility -> visibility.name().toLowerCase(Locale.ROOT))
                         .collect(Collectors.toSet())));
   }
 
   @Override
   public Optional<String> refuses(String workload) {
-    return MAELSTROM.contains(workload) || OF_OTHER_STORES.contains(workload)
+    return MAELSTROM_WORKLOADS.contains(workload) || UNSUPPORTED_WORKLOADS.contains(workload)
         ? Optional.of("workloads of registers, sets, counters, queues, lists and locks")
         : Optional.empty();
   }
@@ -113,12 +113,12 @@ public final class RaftKv implements SystemUnderTest {
   @Override
   public Map<Capability, String> lacks(World world) {
     Map<Capability, String> lacks = new EnumMap<>(Capability.class);
-    lacks.put(Capability.KILL_FOR_GOOD, NO_LOSS);
-    lacks.put(Capability.UPGRADE, ONE_VERSION);
+    lacks.put(Capability.KILL_FOR_GOOD, NO_NODE_LOSS_REASON);
+    lacks.put(Capability.UPGRADE, NO_UPGRADE_REASON);
     lacks.put(Capability.SPARES, "raft-kv has no spare nodes");
     if (world.isRemote()) {
       StoreWorld.of(world).lacks(Optional.empty()).forEach(lacks::putIfAbsent);
-      lacks.keySet().removeAll(RaftKvWorlds.BUILT_IN);
+      lacks.keySet().removeAll(RaftKvWorlds.BUILT_IN_FAULTS);
       return lacks;
     }
 
@@ -135,8 +135,9 @@ public final class RaftKv implements SystemUnderTest {
   }
 
   @Override
-  public List<String> removeLeftovers(World world, List<BrokenOff> broken) throws ClusterFailed {
-    return world.hasVirtualTime() ? List.of() : StoreWorld.of(world).removeLeftovers(broken);
+  public List<String> removeLeftovers(World world, List<BrokenOff> abandonedRuns)
+      throws ClusterFailed {
+    return world.hasVirtualTime() ? List.of() : StoreWorld.of(world).removeLeftovers(abandonedRuns);
   }
 
   @Override
@@ -152,9 +153,9 @@ public final class RaftKv implements SystemUnderTest {
     requireInImage(rules(setup.deployment().flaws())); // before any container starts
     RaftKvWorlds real = new RaftKvWorlds(setup, time);
     if (!world.isRemote()) {
-      return real.inContainers();
+      return real.startInContainers();
     }
-    return world.runsImages() ? real.inPods() : real.onMachines();
+    return world.runsImages() ? real.startInPods() : real.startOnMachines();
   }
 
   @Override
@@ -192,14 +193,14 @@ public final class RaftKv implements SystemUnderTest {
   }
 
   private static SimulatedKvSettings tuning(Setup setup, SimSettings settings) {
-    boolean clocks = setup.needsAny(Capability.CLOCK_RATE, Capability.CLOCK_WALL);
-    boolean files =
+    boolean hasClockFaults = setup.needsAny(Capability.CLOCK_RATE, Capability.CLOCK_WALL);
+    boolean hasFileFaults =
         setup.needsAny(Capability.CRASH_POINT, Capability.DISK_ROT, Capability.DISK_TROUBLE);
     boolean swarm = setup.deployment().swarm();
-    SimulatedKvSettings drawn =
+    SimulatedKvSettings baseTuning =
         swarm ? SimulatedKvSettings.random(setup.seed(), settings) : SimulatedKvSettings.DEFAULT;
-    SimulatedKvSettings tuning = swarm && files ? drawn.withSmallFiles() : drawn;
-    return tuning.withLeases(clocks || tuning.leases());
+    SimulatedKvSettings tuning = swarm && hasFileFaults ? baseTuning.withSmallFiles() : baseTuning;
+    return tuning.withLeases(hasClockFaults || tuning.leases());
   }
 
   /** The rules of the Raft paper, with at most one flaw. */

@@ -34,26 +34,28 @@ final class RaftKvAdapter implements ContainerCluster.Service {
   static final int ADMIN_PORT = 7001;
 
   private final HostServers<?> servers;
-  private final Map<String, InetSocketAddress> clients;
-  private final LeaderLookup leadership;
+  private final Map<String, InetSocketAddress> clientAddresses;
+  private final LeaderLookup leaderLookup;
   private final Time time;
   private final Setup setup;
   private final RaftRules rules;
 
   /**
-   * @param clients where clients reach each node
-   * @param admins where its admin interface is
+   * Creates the adapter for running servers.
+   *
+   * @param clientAddresses the client address of each node
+   * @param adminAddresses the admin address of each node
    */
   RaftKvAdapter(
       HostServers<?> servers,
-      Map<String, InetSocketAddress> clients,
-      Map<String, InetSocketAddress> admins,
+      Map<String, InetSocketAddress> clientAddresses,
+      Map<String, InetSocketAddress> adminAddresses,
       Time time,
       Setup setup) {
     this.servers = servers;
-    this.clients = clients;
-    NodeHttp http = new NodeHttp(admins, servers, ADMIN_PORT);
-    this.leadership = new LeaderLookup(http, LeaderLookup.StatusRequest.RAFT_KV);
+    this.clientAddresses = clientAddresses;
+    NodeHttp http = new NodeHttp(adminAddresses, servers, ADMIN_PORT);
+    this.leaderLookup = new LeaderLookup(http, LeaderLookup.StatusRequest.RAFT_KV);
     this.time = time;
     this.setup = setup;
     this.rules =
@@ -62,19 +64,19 @@ final class RaftKvAdapter implements ContainerCluster.Service {
             .flatMap(Flaws::named)
             .<RaftRules>map(flaw -> flaw)
             .orElse(RaftRules.OF_THE_PAPER);
-    if (obeys(setup)) {
+    if (needsFaultCommands(setup)) {
       Function<String, NodeControl> control = node -> new HttpNodeControl(node, http);
       if (servers instanceof Containers containers) {
-        containers.control(control, setsClocks(setup));
+        containers.control(control, hasClockFaults(setup));
       } else {
         setup.nodes().forEach(node -> servers.node(node).use(control.apply(node)));
       }
     }
   }
 
-  /** Whether a fault of the run needs the help of the servers. */
-  static boolean obeys(Setup setup) {
-    return setsClocks(setup)
+  /** Whether a fault of the run must be injected by the servers themselves. */
+  static boolean needsFaultCommands(Setup setup) {
+    return hasClockFaults(setup)
         || setup.needsAny(
             Capability.CRASH_POINT,
             Capability.DISK_SLOW,
@@ -84,7 +86,7 @@ final class RaftKvAdapter implements ContainerCluster.Service {
             Capability.TORN_WRITES);
   }
 
-  static boolean setsClocks(Setup setup) {
+  static boolean hasClockFaults(Setup setup) {
     return setup.needsAny(Capability.CLOCK_WALL, Capability.CLOCK_RATE);
   }
 
@@ -95,13 +97,13 @@ final class RaftKvAdapter implements ContainerCluster.Service {
     Map<NodeId, InetSocketAddress> addresses = new LinkedHashMap<>();
     for (int i = 0; i < nodes.size(); i++) {
       String name = nodes.get((process + i) % nodes.size());
-      addresses.put(new NodeId(name), Objects.requireNonNull(clients.get(name)));
+      addresses.put(new NodeId(name), Objects.requireNonNull(clientAddresses.get(name)));
     }
     return new SocketKvClient(
         new SocketClient(
             addresses,
             Credentials.NONE,
-            RaftKvSimulation.CALL_LIMIT,
+            RaftKvSimulation.CALL_TIMEOUT,
             rules,
             setup.seed() + process,
             time::nanos),
@@ -111,19 +113,19 @@ final class RaftKvAdapter implements ContainerCluster.Service {
 
   @Override
   public List<String> primaries() {
-    return leadership.claimedLeaders();
+    return leaderLookup.claimedLeaders();
   }
 
   @Override
   public Map<Capability, String> lacks() {
-    return setsClocks(setup) && servers instanceof Machines
+    return hasClockFaults(setup) && servers instanceof Machines
         ? servers.prepareClocks(setup.nodes())
         : Map.of();
   }
 
   @Override
   public void proveReady() throws FaultNotInjected {
-    if (setsClocks(setup) && servers instanceof Containers) {
+    if (hasClockFaults(setup) && servers instanceof Containers) {
       servers.proveClocks();
     }
     if (setup.needsAny(Capability.POWER_LOSS, Capability.TORN_WRITES)) {
@@ -133,11 +135,11 @@ final class RaftKvAdapter implements ContainerCluster.Service {
 
   @Override
   public Optional<Members> members(Cluster cluster) {
-    return Optional.of(new RaftKvMembers(cluster, node -> RaftKvWorlds.peer(servers, node)));
+    return Optional.of(new RaftKvMembers(cluster, node -> RaftKvWorlds.peerAddress(servers, node)));
   }
 
   @Override
   public void close() {
-    leadership.close();
+    leaderLookup.close();
   }
 }

@@ -44,16 +44,16 @@ record RaftKvImage(Engine engine, StartProgress progress) {
 
   private String build(String fingerprint) throws ClusterFailed {
     ImagePuller.ensure(engine, Images.BASE, progress);
-    HostJavaRuntime own;
+    HostJavaRuntime hostRuntime;
     try {
-      own = HostJavaRuntime.on(base());
+      hostRuntime = HostJavaRuntime.forBaseImage(inspectBaseImage());
     } catch (IOException e) {
       return buildWithPublicJdk(fingerprint, String.valueOf(e.getMessage()));
     }
     try {
-      return build(fingerprint, own);
+      return build(fingerprint, hostRuntime);
     } catch (ClusterFailed e) {
-      if (!own.withLibraries()) {
+      if (!hostRuntime.withLibraries()) {
         throw e;
       }
       return buildWithPublicJdk(fingerprint, String.valueOf(e.getMessage()));
@@ -61,7 +61,9 @@ record RaftKvImage(Engine engine, StartProgress progress) {
   }
 
   /**
-   * @param why the runtime of this process cannot be used
+   * Builds the image with the Java runtime of a public image.
+   *
+   * @param why the reason why the runtime of this process cannot be used
    */
   private String buildWithPublicJdk(String fingerprint, String why) throws ClusterFailed {
     LOG.info("using the Java runtime of {}: {}", JDK, why);
@@ -81,9 +83,10 @@ record RaftKvImage(Engine engine, StartProgress progress) {
         engine, NAME, fingerprint, folder -> ImageBuildContext.write(folder, runtime), log);
   }
 
-  private HostJavaRuntime.Base base() throws ClusterFailed {
-    String answer = OneShotContainer.run(engine, Images.BASE, HostJavaRuntime.Base.QUESTION);
-    return HostJavaRuntime.Base.read(answer)
+  private HostJavaRuntime.BaseImage inspectBaseImage() throws ClusterFailed {
+    String answer =
+        OneShotContainer.run(engine, Images.BASE, HostJavaRuntime.BaseImage.PROBE_SCRIPT);
+    return HostJavaRuntime.BaseImage.read(answer)
         .orElseThrow(() ->
             new ClusterFailed(
                 "unexpected output of a container of %s: %s".formatted(Images.BASE, answer)));

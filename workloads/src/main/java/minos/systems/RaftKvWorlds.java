@@ -53,15 +53,15 @@ record RaftKvWorlds(Setup setup, Time time) {
           "-Xss512k",
           "-XX:+ExitOnOutOfMemoryError");
 
-  /** Takes the Java of the machine if the copy of this one does not run there. */
-  private static final String INSTALL =
+  /** Falls back to the machine's own Java if the copied runtime does not run there. */
+  private static final String INSTALL_SCRIPT =
       """
       if runtime/opt/java/bin/java -version; then mkdir -p .minos/bin && ln -s "$PWD/runtime/opt/java/bin/java" .minos/bin
       else java -version || { echo "the machine needs Java 21 or later"; exit 1; }; fi
       """;
 
-  /** The faults that remote servers have by their own help. */
-  static final Set<Capability> BUILT_IN =
+  /** The faults that remote servers support through their own code. */
+  static final Set<Capability> BUILT_IN_FAULTS =
       Set.of(
           Capability.POWER_LOSS,
           Capability.TORN_WRITES,
@@ -74,15 +74,15 @@ record RaftKvWorlds(Setup setup, Time time) {
           Capability.LEARNERS,
           Capability.TRANSFER);
 
-  /** Where other servers reach one. */
-  static String peer(HostServers<?> servers, String node) {
+  /** The address at which other servers reach a node. */
+  static String peerAddress(HostServers<?> servers, String node) {
     return (servers instanceof Machines ? servers.node(node).host().address() : node)
         + ":"
         + RaftKvAdapter.PORT;
   }
 
   /** Builds the image if needed. */
-  Cluster inContainers() throws ClusterFailed {
+  Cluster startInContainers() throws ClusterFailed {
     return ContainerCluster.start(
         setup.deployment().image(),
         engine -> new RaftKvImage(engine, setup.progress()).ensure(),
@@ -104,7 +104,7 @@ record RaftKvWorlds(Setup setup, Time time) {
             .map(node ->
                 new NodeSpec(
                     node,
-                    RaftKvAdapter.setsClocks(setup)
+                    RaftKvAdapter.hasClockFaults(setup)
                         ? ContainerSpec.withClocks(commandInImage(node))
                         : commandInImage(node),
                     Map.of(),
@@ -117,10 +117,10 @@ record RaftKvWorlds(Setup setup, Time time) {
     return new ContainerSpec(setup.run(), image, nodes, setup.keep());
   }
 
-  Cluster inPods() throws ClusterFailed {
+  Cluster startInPods() throws ClusterFailed {
     String image =
         setup.deployment().image().isEmpty() ? RaftKvImage.NAME : setup.deployment().image();
-    return started(
+    return startCluster(
         Pods.create(
             setup.nodes().stream()
                 .map(
@@ -131,7 +131,7 @@ record RaftKvWorlds(Setup setup, Time time) {
             setup.progress()));
   }
 
-  Cluster onMachines() throws ClusterFailed {
+  Cluster startOnMachines() throws ClusterFailed {
     Machines machines =
         Machines.connect(setup.nodes(), setup.deployment().hosts(), time, setup.progress());
     try {
@@ -141,7 +141,7 @@ record RaftKvWorlds(Setup setup, Time time) {
               ImageBuildContext.fingerprint(),
               RaftKvWorlds::pack,
               Optional.empty(),
-              INSTALL),
+              INSTALL_SCRIPT),
           setup.nodes(),
           false,
           setup.progress());
@@ -149,14 +149,14 @@ record RaftKvWorlds(Setup setup, Time time) {
       String data = Machines.DATA + "/store";
       for (String node : setup.nodes()) {
         machines.requireFreePorts(node, PORTS);
-        machines.use(
+        machines.configure(
             node,
             launch(
                 command(
                     List.of("java"),
                     "minos-node.jar",
                     node,
-                    other -> peer(machines, other),
+                    other -> peerAddress(machines, other),
                     data,
                     events),
                 data,
@@ -167,7 +167,7 @@ record RaftKvWorlds(Setup setup, Time time) {
       machines.close();
       throw new ClusterFailed(String.valueOf(e.getMessage()), e);
     }
-    return started(machines);
+    return startCluster(machines);
   }
 
   private static void pack(Path archive) throws IOException {
@@ -177,7 +177,7 @@ record RaftKvWorlds(Setup setup, Time time) {
     FileArchives.pack(folder, List.of("minos-node.jar", "runtime"), archive);
   }
 
-  private Cluster started(RemoteServers<?> servers) throws ClusterFailed {
+  private Cluster startCluster(RemoteServers<?> servers) throws ClusterFailed {
     Map<String, InetSocketAddress> clients = new TreeMap<>();
     Map<String, InetSocketAddress> admins = new TreeMap<>();
     try {
@@ -239,9 +239,9 @@ record RaftKvWorlds(Setup setup, Time time) {
         setup.nodes().stream()
             .map(each -> each + "=" + address.apply(each))
             .collect(Collectors.joining(","));
-    List<String> words = new ArrayList<>(java);
-    words.addAll(JAVA_OPTIONS);
-    words.addAll(
+    List<String> arguments = new ArrayList<>(java);
+    arguments.addAll(JAVA_OPTIONS);
+    arguments.addAll(
         List.of(
             "-jar",
             jar,
@@ -257,23 +257,23 @@ record RaftKvWorlds(Setup setup, Time time) {
             events,
             "--seed",
             String.valueOf(setup.seed())));
-    setup.deployment().flaws().forEach(flaw -> words.addAll(List.of("--flaw", flaw)));
-    words.addAll(forFaults(setup));
-    return words;
+    setup.deployment().flaws().forEach(flaw -> arguments.addAll(List.of("--flaw", flaw)));
+    arguments.addAll(faultOptions(setup));
+    return arguments;
   }
 
   /** Options that the faults of this run need. */
-  private static List<String> forFaults(Setup setup) {
-    List<String> words = new ArrayList<>();
-    if (RaftKvAdapter.obeys(setup)) {
-      words.addAll(List.of("--sabotage", "obeyed"));
+  private static List<String> faultOptions(Setup setup) {
+    List<String> arguments = new ArrayList<>();
+    if (RaftKvAdapter.needsFaultCommands(setup)) {
+      arguments.addAll(List.of("--sabotage", "obeyed"));
     }
     if (setup.needsAny(Capability.POWER_LOSS, Capability.TORN_WRITES)) {
       boolean torn = setup.needsAny(Capability.TORN_WRITES);
-      words.addAll(List.of("--disk", torn ? "torn" : "volatile"));
+      arguments.addAll(List.of("--disk", torn ? "torn" : "volatile"));
     }
-    if (RaftKvAdapter.setsClocks(setup)) {
-      words.addAll(
+    if (RaftKvAdapter.hasClockFaults(setup)) {
+      arguments.addAll(
           List.of("--lease-reads", String.valueOf(Math.round(RaftKvSimulation.LEASE_DRIFT * 100))));
     }
     if (setup.needsAny(
@@ -281,8 +281,8 @@ record RaftKvWorlds(Setup setup, Time time) {
         Capability.DISK_SLOW,
         Capability.DISK_TROUBLE,
         Capability.DISK_ROT)) {
-      words.addAll(List.of("--snapshot-after", "1k", "--keep-log", "1k", "--segment", "64k"));
+      arguments.addAll(List.of("--snapshot-after", "1k", "--keep-log", "1k", "--segment", "64k"));
     }
-    return words;
+    return arguments;
   }
 }

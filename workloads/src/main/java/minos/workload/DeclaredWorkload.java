@@ -23,7 +23,7 @@ public record DeclaredWorkload(
     Duration pauseBeforeFinalReads,
     Predicate<Isolation> applies)
     implements Workload {
-  /** Creates one for all stores, without settings and without a pause. */
+  /** Creates a workload that applies to all stores, without settings and without a pause. */
   public DeclaredWorkload(
       String name,
       String summary,
@@ -34,7 +34,7 @@ public record DeclaredWorkload(
   }
 
   /** Returns the operations that this function draws, from the seed of the run. */
-  public static Function<Options, Generator> drawn(Generators.Draw draw) {
+  public static Function<Options, Generator> randomOperations(Generators.Draw draw) {
     return options -> Generators.draw(new Seed(options.seed()), draw);
   }
 
@@ -43,9 +43,9 @@ public record DeclaredWorkload(
     return options -> AggregateChecks.named(check).orElseThrow();
   }
 
-  public DeclaredWorkload withSettings(Map<String, String> meanings) {
+  public DeclaredWorkload withSettings(Map<String, String> descriptions) {
     return new DeclaredWorkload(
-        name, summary, operations, finalReads, check, meanings, pauseBeforeFinalReads, applies);
+        name, summary, operations, finalReads, check, descriptions, pauseBeforeFinalReads, applies);
   }
 
   public DeclaredWorkload withPause(Duration pause) {
@@ -53,7 +53,7 @@ public record DeclaredWorkload(
         name, summary, operations, finalReads, check, settings, pause, applies);
   }
 
-  /** A copy that only stores with such a promise must pass. */
+  /** A copy that applies only to stores whose promised isolation matches the predicate. */
   public DeclaredWorkload onlyFor(Predicate<Isolation> promise) {
     return new DeclaredWorkload(
         name, summary, operations, finalReads, check, settings, pauseBeforeFinalReads, promise);

@@ -17,18 +17,19 @@ import minos.run.Workload;
  * <p>The owner of a lock is the client, not the process. So the successor of a process can release
  * a lock whose acquire had an unknown outcome.
  *
- * @param reads share of reads among the operations
- * @param taken by client, the lock that it has tried to acquire but not yet to release
+ * @param readFraction the fraction of operations that are reads
+ * @param lockByClient for each client, the lock that it has tried to acquire but not yet to release
  */
-record LockOperationGenerator(Seed seed, int keys, double reads, List<Optional<Long>> taken)
+record LockOperationGenerator(
+    Seed seed, int keys, double readFraction, List<Optional<Long>> lockByClient)
     implements Generator {
-  private static final int ANY_ONE_IN = 4;
+  private static final int RANDOM_RELEASE_ONE_IN = 4;
 
-  static Generator of(Workload.Options options, double reads) {
+  static Generator of(Workload.Options options, double readFraction) {
     return new LockOperationGenerator(
         new Seed(options.seed()),
         options.keys(),
-        reads,
+        readFraction,
         Collections.nCopies(options.concurrency(), Optional.empty()));
   }
 
@@ -38,25 +39,26 @@ record LockOperationGenerator(Seed seed, int keys, double reads, List<Optional<L
 
   @Override
   public Next next(Context context) {
-    int client = context.process() % taken.size();
-    long any = seed.child("key").below(keys);
-    if (seed.child("read").uniform() < reads) {
-      return new Next.Invoke(read(any), after(client, taken.get(client)));
+    int client = context.process() % lockByClient.size();
+    long randomKey = seed.child("key").below(keys);
+    if (seed.child("read").uniform() < readFraction) {
+      return new Next.Invoke(read(randomKey), withClientLock(client, lockByClient.get(client)));
     }
-    if (taken.get(client).isEmpty()) {
+    if (lockByClient.get(client).isEmpty()) {
       return new Next.Invoke(
-          change("acquire", any, "client-" + client), after(client, Optional.of(any)));
+          change("acquire", randomKey, "client-" + client),
+          withClientLock(client, Optional.of(randomKey)));
     }
-    boolean ofAnyKey = seed.child("any").below(ANY_ONE_IN) == 0;
-    long key = ofAnyKey ? any : taken.get(client).get();
+    boolean releasesRandomKey = seed.child("any").below(RANDOM_RELEASE_ONE_IN) == 0;
+    long key = releasesRandomKey ? randomKey : lockByClient.get(client).get();
     return new Next.Invoke(
-        change("release", key, "client-" + client), after(client, Optional.empty()));
+        change("release", key, "client-" + client), withClientLock(client, Optional.empty()));
   }
 
-  private Generator after(int client, Optional<Long> takes) {
-    List<Optional<Long>> next = new ArrayList<>(taken);
-    next.set(client, takes);
-    return new LockOperationGenerator(seed.next(), keys, reads, List.copyOf(next));
+  private Generator withClientLock(int client, Optional<Long> lock) {
+    List<Optional<Long>> next = new ArrayList<>(lockByClient);
+    next.set(client, lock);
+    return new LockOperationGenerator(seed.next(), keys, readFraction, List.copyOf(next));
   }
 
   static Invocation change(String f, long key, String owner) {

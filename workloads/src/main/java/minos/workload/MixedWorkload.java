@@ -21,11 +21,11 @@ import minos.run.Workload.Options;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Clients use objects of several kinds at the same time, so that one run can show what only some
- * kinds show: a stale read, a lost or repeated change, a wrong order.
+ * Clients use objects of several kinds at the same time, so that one run can find the anomalies of
+ * each kind: a stale read, a lost or repeated change, a wrong order.
  *
- * <p>The number of an object, modulo the number of kinds, tells its kind. Stored histories depend
- * on that, so the list of kinds must not change.
+ * <p>An object's key, modulo the number of kinds, determines its kind. Stored histories depend on
+ * that, so the list of kinds must not change.
  */
 public final class MixedWorkload {
   private static final List<Workload> KINDS =
@@ -35,8 +35,8 @@ public final class MixedWorkload {
           QueueWorkload.QUEUES,
           ObjectWorkloads.COUNTER);
 
-  /** The kinds whose objects some clients only read. */
-  private static final List<Integer> ONLY_READ = List.of(0, 3);
+  /** The indexes of the kinds that read-only clients use. */
+  private static final List<Integer> READ_ONLY_CLIENT_KINDS = List.of(0, 3);
 
   public static final Workload MIXED =
       new DeclaredWorkload(
@@ -50,29 +50,39 @@ public final class MixedWorkload {
   private MixedWorkload() {}
 
   private static Generator generator(Options options) {
-    List<Generator> parts = ofEachKind(options, Workload::generator, Renumbered::new);
-    return new AnyOf(new Seed(options.seed()).child("kind"), options.concurrency(), parts);
+    List<Generator> generators =
+        ofEachKind(options, Workload::generator, RenumberingGenerator::new);
+    return new RandomKindGenerator(
+        new Seed(options.seed()).child("kind"), options.concurrency(), generators);
   }
 
   private static Generator finalGenerator(Options options) {
-    List<Generator> parts = ofEachKind(options, Workload::finalGenerator, Renumbered::new);
-    return Generators.sequence(parts.toArray(Generator[]::new));
+    List<Generator> generators =
+        ofEachKind(options, Workload::finalGenerator, RenumberingGenerator::new);
+    return Generators.sequence(generators.toArray(Generator[]::new));
   }
 
   private static Checker checker(Options options) {
     return new ComposedChecker(
-        "linearizable", ofEachKind(options, Workload::checker, OneKind::new));
+        "linearizable", ofEachKind(options, Workload::checker, SingleKindChecker::new));
   }
 
-  /** Asks the workload of each kind for something, and confines that to the objects of the kind. */
+  /**
+   * Gets a generator or checker from each kind's workload, and restricts it to the objects of that
+   * kind.
+   */
   private static <T> List<T> ofEachKind(
-      Options options, BiFunction<Workload, Options, T> ask, BiFunction<Integer, T, T> confine) {
+      Options options,
+      BiFunction<Workload, Options, T> factory,
+      BiFunction<Integer, T, T> restrictToKind) {
     return IntStream.range(0, KINDS.size())
-        .mapToObj(kind -> confine.apply(kind, ask.apply(KINDS.get(kind), part(options, kind))))
+        .mapToObj(kind ->
+            restrictToKind.apply(
+                kind, factory.apply(KINDS.get(kind), optionsForKind(options, kind))))
         .toList();
   }
 
-  private static Options part(Options options, int kind) {
+  private static Options optionsForKind(Options options, int kind) {
     return new Options(
         Math.max(1, options.keys() / KINDS.size()),
         options.concurrency(),
@@ -87,51 +97,54 @@ public final class MixedWorkload {
   }
 
   /**
-   * Takes each operation from a random one of the endless generators of all kinds. A client that
-   * only reads gets no kind of object that it would change, so that it stays with its server.
+   * Takes each operation from the endless generator of a random kind. A read-only client gets only
+   * kinds that it will not change, so that it stays with its server.
    */
-  private record AnyOf(Seed seed, int concurrency, List<Generator> parts) implements Generator {
+  private record RandomKindGenerator(Seed seed, int concurrency, List<Generator> generators)
+      implements Generator {
     @Override
     public Next next(Context context) {
       int kind =
-          ObjectOperationGenerator.onlyReads(context, concurrency)
-              ? seed.pick(ONLY_READ)
-              : seed.below(parts.size());
-      return switch (parts.get(kind).next(context)) {
+          ObjectOperationGenerator.isReadOnlyClient(context, concurrency)
+              ? seed.pick(READ_ONLY_CLIENT_KINDS)
+              : seed.below(generators.size());
+      return switch (generators.get(kind).next(context)) {
         case Next.Invoke(Invocation invocation, Generator rest) ->
-            new Next.Invoke(invocation, new AnyOf(seed.next(), concurrency, with(kind, rest)));
+            new Next.Invoke(
+                invocation, new RandomKindGenerator(seed.next(), concurrency, with(kind, rest)));
         case Next.Wait(long until, Generator rest) ->
-            new Next.Wait(until, new AnyOf(seed, concurrency, with(kind, rest)));
+            new Next.Wait(until, new RandomKindGenerator(seed, concurrency, with(kind, rest)));
         case Next.Done done -> done;
       };
     }
 
     private List<Generator> with(int kind, Generator rest) {
-      List<Generator> changed = new ArrayList<>(parts);
+      List<Generator> changed = new ArrayList<>(generators);
       changed.set(kind, rest);
       return List.copyOf(changed);
     }
 
     @Override
     public List<Invocation> after(Invocation succeeded) {
-      return parts.get(kindOf(succeeded.key())).after(succeeded);
+      return generators.get(kindOf(succeeded.key())).after(succeeded);
     }
 
     @Override
     public Generator surge(int factor) {
-      return new AnyOf(seed, concurrency, parts.stream().map(part -> part.surge(factor)).toList());
+      return new RandomKindGenerator(
+          seed, concurrency, generators.stream().map(part -> part.surge(factor)).toList());
     }
   }
 
   /** Gives the objects of one kind numbers that no other kind uses. */
-  private record Renumbered(int kind, Generator generator) implements Generator {
+  private record RenumberingGenerator(int kind, Generator generator) implements Generator {
     @Override
     public Next next(Context context) {
       return switch (generator.next(context)) {
         case Next.Invoke(Invocation invocation, Generator rest) ->
-            new Next.Invoke(renumbered(invocation), new Renumbered(kind, rest));
+            new Next.Invoke(renumbered(invocation), new RenumberingGenerator(kind, rest));
         case Next.Wait(long until, Generator rest) ->
-            new Next.Wait(until, new Renumbered(kind, rest));
+            new Next.Wait(until, new RenumberingGenerator(kind, rest));
         case Next.Done done -> done;
       };
     }
@@ -146,7 +159,7 @@ public final class MixedWorkload {
 
     @Override
     public Generator surge(int factor) {
-      return new Renumbered(kind, generator.surge(factor));
+      return new RenumberingGenerator(kind, generator.surge(factor));
     }
 
     private Invocation renumbered(Invocation invocation) {
@@ -160,7 +173,7 @@ public final class MixedWorkload {
   }
 
   /** Checks only the objects of one kind. */
-  private record OneKind(int kind, Checker checker) implements Checker {
+  private record SingleKindChecker(int kind, Checker checker) implements Checker {
     @Override
     public String name() {
       return checker.name();

@@ -15,7 +15,7 @@ public final class MutexWorkload implements Workload {
    * Added to the number of a lock to get one that was never used; greater than the number of locks
    * in any run.
    */
-  private static final long UNUSED = 1_000_000;
+  private static final long UNUSED_LOCK_OFFSET = 1_000_000;
 
   @Override
   public String name() {
@@ -44,7 +44,7 @@ public final class MutexWorkload implements Workload {
   /** Acquires another unused lock: the first attempt may have succeeded without an answer. */
   @Override
   public Invocation nextAttempt(Invocation finalRead) {
-    return lastAcquire(UNUSED + Long.parseLong(String.valueOf(finalRead.key())));
+    return lastAcquire(UNUSED_LOCK_OFFSET + Long.parseLong(String.valueOf(finalRead.key())));
   }
 
   private static Invocation lastAcquire(long key) {
@@ -52,7 +52,8 @@ public final class MutexWorkload implements Workload {
   }
 
   /**
-   * A lock without a success proves nothing wrong: each final attempt that timed out leaves one.
+   * Accepts locks without any successful operation: each final attempt that timed out leaves such a
+   * lock.
    */
   @Override
   public Checker checker(Options options) {

@@ -16,7 +16,7 @@ import minos.run.WorkloadSettings;
  * <p>All values are unique, so that a read shows which change it saw, and a counterexample has few
  * operations.
  *
- * @param fresh the next unused value
+ * @param nextValue the next unused value
  * @param objects objects in use, with their changes so far
  * @param isSurging whether all operations concern the first object
  */
@@ -24,12 +24,12 @@ record ObjectOperationGenerator(
     ObjectWorkload workload,
     Seed seed,
     Shape shape,
-    long fresh,
-    List<Asked> objects,
+    long nextValue,
+    List<ActiveObject> objects,
     boolean isSurging)
     implements Generator {
   /** After this many changes, a growing object is read half as often as a new one. */
-  private static final double HALF_AS_OFTEN = 50;
+  private static final double READ_HALVING_CHANGES = 50;
 
   /**
    * The number of changes after which a new object replaces a growing one, since reads of large
@@ -37,10 +37,12 @@ record ObjectOperationGenerator(
    */
   static final long CHANGES_MAX = 2_000;
 
-  /** How many of the objects that each one has replaced are still read. */
-  private static final int REPLACED_READ = 12;
+  /** Limits how far back reads go among the objects that an active object has replaced. */
+  private static final int MAX_READ_LOOKBACK = 12;
 
   /**
+   * The fixed parameters of the generator.
+   *
    * @param concurrency number of clients; after an unknown outcome, a client's process number grows
    *     by this much
    * @param changesPerKey see {@link WorkloadSettings#CHANGES_PER_KEY}; 0 if there is no such limit
@@ -50,9 +52,9 @@ record ObjectOperationGenerator(
   /**
    * The changes that clients have requested for one object, whatever their outcome.
    *
-   * @param latest value of the last change; 0 if there is none
+   * @param latestValue value of the last change; 0 if there is none
    */
-  record Asked(long key, long changes, long latest) {}
+  record ActiveObject(long key, long changes, long latestValue) {}
 
   /** Creates an endless generator of operations. */
   static Generator of(Workload.Options options, ObjectWorkload workload) {
@@ -62,7 +64,7 @@ record ObjectOperationGenerator(
         new Shape(
             options.concurrency(), options.settings().count(WorkloadSettings.CHANGES_PER_KEY, 0)),
         1,
-        LongStream.range(0, options.keys()).mapToObj(key -> new Asked(key, 0, 0)).toList(),
+        LongStream.range(0, options.keys()).mapToObj(key -> new ActiveObject(key, 0, 0)).toList(),
         false);
   }
 
@@ -81,13 +83,13 @@ record ObjectOperationGenerator(
 
   @Override
   public Next next(Context context) {
-    int place = isSurging ? 0 : seed.child("key").below(objects.size());
-    return reads(context, objects.get(place).changes) ? read(place) : change(place);
+    int slot = isSurging ? 0 : seed.child("key").below(objects.size());
+    return isNextRead(context, objects.get(slot).changes) ? read(slot) : change(slot);
   }
 
   @Override
   public Generator surge(int factor) {
-    return new ObjectOperationGenerator(workload, seed, shape, fresh, objects, factor > 1);
+    return new ObjectOperationGenerator(workload, seed, shape, nextValue, objects, factor > 1);
   }
 
   /**
@@ -97,21 +99,24 @@ record ObjectOperationGenerator(
    * For other objects, one process in three only reads: a client that also writes leaves a
    * partitioned leader at its first write, and would never see its stale reads.
    */
-  private boolean reads(Context context, long changes) {
+  private boolean isNextRead(Context context, long changes) {
     return workload.grows()
-        ? seed.child("reads").uniform() < 0.5 / (1 + changes / HALF_AS_OFTEN)
-        : onlyReads(context, shape.concurrency) || seed.child("reads").flip();
+        ? seed.child("reads").uniform() < 0.5 / (1 + changes / READ_HALVING_CHANGES)
+        : isReadOnlyClient(context, shape.concurrency) || seed.child("reads").flip();
   }
 
-  /** Whether the process that needs an operation never changes an object that does not grow. */
-  static boolean onlyReads(Context context, int concurrency) {
+  /**
+   * Whether the requesting process is a read-only client; this applies only to objects that do not
+   * grow.
+   */
+  static boolean isReadOnlyClient(Context context, int concurrency) {
     return concurrency > 1 && context.process() % concurrency % 3 == 0;
   }
 
-  private Next read(int place) {
+  private Next read(int slot) {
     return new Next.Invoke(
-        workload.reads().apply(keyToRead(objects.get(place).key)),
-        new ObjectOperationGenerator(workload, seed.next(), shape, fresh, objects, isSurging));
+        workload.reads().apply(keyToRead(objects.get(slot).key)),
+        new ObjectOperationGenerator(workload, seed.next(), shape, nextValue, objects, isSurging));
   }
 
   /** Half of the reads are of replaced objects, mostly of the latest ones. */
@@ -119,24 +124,25 @@ record ObjectOperationGenerator(
     if (shape.changesPerKey == 0 || seed.child("replaced").flip()) {
       return inUse;
     }
-    long back = (long) Math.pow(REPLACED_READ, seed.child("back").uniform());
-    return inUse - Math.min(back, inUse / objects.size()) * objects.size();
+    long generationsBack = (long) Math.pow(MAX_READ_LOOKBACK, seed.child("back").uniform());
+    return inUse - Math.min(generationsBack, inUse / objects.size()) * objects.size();
   }
 
-  private Next change(int place) {
-    Asked before = objects.get(place);
-    boolean isFull =
+  private Next change(int slot) {
+    ActiveObject before = objects.get(slot);
+    boolean shouldReplace =
         shape.changesPerKey > 0
             ? seed.child("last").below(shape.changesPerKey) == 0
             : workload.grows() && before.changes + 1 == CHANGES_MAX;
-    List<Asked> after = new ArrayList<>(objects);
+    List<ActiveObject> after = new ArrayList<>(objects);
     after.set(
-        place,
-        isFull
-            ? new Asked(before.key + objects.size(), 0, 0)
-            : new Asked(before.key, before.changes + 1, fresh));
+        slot,
+        shouldReplace
+            ? new ActiveObject(before.key + objects.size(), 0, 0)
+            : new ActiveObject(before.key, before.changes + 1, nextValue));
     return new Next.Invoke(
-        workload.changes().draw(before.key, fresh, before.latest, seed),
-        new ObjectOperationGenerator(workload, seed.next(), shape, fresh + 1, after, isSurging));
+        workload.changes().draw(before.key, nextValue, before.latestValue, seed),
+        new ObjectOperationGenerator(
+            workload, seed.next(), shape, nextValue + 1, after, isSurging));
   }
 }

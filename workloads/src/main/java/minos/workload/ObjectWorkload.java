@@ -18,7 +18,7 @@ import minos.run.WorkloadSettings;
 /**
  * A workload on a few objects of one kind: see {@link ObjectOperationGenerator}.
  *
- * @param model by which each object must be linearizable
+ * @param model the model against which each object must be linearizable
  * @param reads creates the read of an object
  */
 record ObjectWorkload(
@@ -27,6 +27,8 @@ record ObjectWorkload(
   /** Draws the changes of objects. */
   interface Changes {
     /**
+     * Draws the next change of an object.
+     *
      * @param fresh an unused value
      * @param latest value of the last requested change; 0 if there is none
      */
@@ -52,9 +54,9 @@ record ObjectWorkload(
                 "average number of reads after which a client turns to a random node; at the end,"
                     + " each object is read at every node (default: no such turns)",
                 WorkloadSettings.PIPELINE,
-                SharedSettings.PIPELINE_MEANING,
+                SharedSettings.PIPELINE_HELP,
                 WorkloadSettings.SURGE,
-                SharedSettings.SURGE_MEANING));
+                SharedSettings.SURGE_HELP));
     if (!grows()) {
       settings.put(
           WorkloadSettings.CHANGES_PER_KEY,

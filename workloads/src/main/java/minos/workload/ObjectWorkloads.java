@@ -90,8 +90,8 @@ public final class ObjectWorkloads {
           "counter",
           "increments and reads of a few counters",
           new Counter(),
-          key -> on("counter", "read", key, null),
-          (key, fresh, latest, seed) -> on("counter", "add", key, 1L));
+          key -> objectOperation("counter", "read", key, null),
+          (key, fresh, latest, seed) -> objectOperation("counter", "add", key, 1L));
 
   /**
    * Clients add unique elements to a few sets, and read whole sets. Every later read shows a lost
@@ -102,8 +102,8 @@ public final class ObjectWorkloads {
           "set",
           "adds to a few sets, and reads of whole sets",
           new GrowOnlySet(),
-          key -> on("set", "read", key, null),
-          (key, fresh, latest, seed) -> on("set", "add", key, fresh));
+          key -> objectOperation("set", "read", key, null),
+          (key, fresh, latest, seed) -> objectOperation("set", "add", key, fresh));
 
   /**
    * Clients append unique values to a few lists, and read whole lists. Every later read shows a
@@ -114,8 +114,8 @@ public final class ObjectWorkloads {
           "list-append",
           "appends to a few lists, and reads of whole lists",
           new ListAppend(),
-          key -> on("list", "read", key, null),
-          (key, fresh, latest, seed) -> on("list", "append", key, fresh));
+          key -> objectOperation("list", "read", key, null),
+          (key, fresh, latest, seed) -> objectOperation("list", "append", key, fresh));
 
   /**
    * Clients acquire, release and read a few locks; checks that a lock has at most one holder and
@@ -165,7 +165,8 @@ public final class ObjectWorkloads {
     return new Invocation("get", key, null);
   }
 
-  private static Invocation on(String object, String f, long key, @Nullable Long value) {
+  private static Invocation objectOperation(
+      String object, String f, long key, @Nullable Long value) {
     return new Invocation(f, key, value, Map.of("object", object));
   }
 }

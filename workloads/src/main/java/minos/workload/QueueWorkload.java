@@ -27,7 +27,7 @@ public final class QueueWorkload {
   private static final Map<String, Object> QUEUE = Map.of("object", "queue");
 
   /** Number of operations in one phase. */
-  private static final int PHASE = 100;
+  private static final int OPERATIONS_PER_PHASE = 100;
 
   private static final double ENQUEUES_WHILE_FILLING = 0.7;
   private static final double ENQUEUES_WHILE_DRAINING = 0.25;
@@ -36,13 +36,13 @@ public final class QueueWorkload {
    * The number of dequeues from each queue at the end, which is more than the elements that it is
    * likely to have.
    */
-  private static final int DRAIN = 60;
+  private static final int FINAL_DEQUEUES = 60;
 
   /**
    * A queue that promises less than linearizability may show an element late, so it is drained
    * again after this time.
    */
-  private static final Duration REDELIVERY = Duration.ofSeconds(5);
+  private static final Duration REDELIVERY_DELAY = Duration.ofSeconds(5);
 
   public static final Workload QUEUES =
       new DeclaredWorkload(
@@ -54,9 +54,9 @@ public final class QueueWorkload {
           .withSettings(
               Map.of(
                   WorkloadSettings.PIPELINE,
-                  SharedSettings.PIPELINE_MEANING,
+                  SharedSettings.PIPELINE_HELP,
                   WorkloadSettings.SURGE,
-                  SharedSettings.SURGE_MEANING));
+                  SharedSettings.SURGE_HELP));
 
   private QueueWorkload() {}
 
@@ -64,12 +64,12 @@ public final class QueueWorkload {
     List<Invocation> drain =
         LongStream.range(0, options.keys())
             .mapToObj(QueueWorkload::dequeue)
-            .flatMap(dequeue -> Collections.nCopies(DRAIN, dequeue).stream())
+            .flatMap(dequeue -> Collections.nCopies(FINAL_DEQUEUES, dequeue).stream())
             .toList();
     Generator once = Generators.each(drain);
     return options.settings().text(RunChecker.SETTING).isEmpty()
         ? once
-        : Generators.sequence(once, Generators.delay(REDELIVERY.toNanos(), once));
+        : Generators.sequence(once, Generators.delay(REDELIVERY_DELAY.toNanos(), once));
   }
 
   private static Invocation dequeue(long key) {
@@ -77,15 +77,17 @@ public final class QueueWorkload {
   }
 
   /**
-   * @param number of earlier operations
-   * @param isSurging whether all operations concern the first queue
+   * Generates enqueues and dequeues in phases.
+   *
+   * @param number the number of earlier operations
+   * @param isSurging whether all operations use the first queue
    */
   private record Operations(Seed seed, int keys, long number, boolean isSurging)
       implements Generator {
     @Override
     public Next next(Context context) {
       long key = isSurging ? 0 : seed.child("key").below(keys);
-      boolean filling = number / PHASE % 2 == 0;
+      boolean filling = number / OPERATIONS_PER_PHASE % 2 == 0;
       double share = filling ? ENQUEUES_WHILE_FILLING : ENQUEUES_WHILE_DRAINING;
       return new Next.Invoke(
           seed.child("enqueue").uniform() < share

@@ -5,8 +5,8 @@ import java.util.List;
 import minos.generate.Generator;
 
 /**
- * Adds reads by other clients of each object that was just changed: a server that has not yet
- * received the change answers them with an old value.
+ * After each change, lets other clients read the changed object: a server that has not yet received
+ * the change returns a stale value.
  *
  * @param reads number of reads after each change
  * @param operations the operations without these reads

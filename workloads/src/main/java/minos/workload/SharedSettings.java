@@ -2,11 +2,11 @@ package minos.workload;
 
 /** The descriptions of settings that workloads of different kinds have. */
 final class SharedSettings {
-  static final String PIPELINE_MEANING =
+  static final String PIPELINE_HELP =
       "number of clients that share a connection, without waiting for the responses to each"
           + " other's requests; for raft-kv, Redis and client programs (default: each has its own)";
 
-  static final String SURGE_MEANING =
+  static final String SURGE_HELP =
       "how many times as high the rate is while a fault begins or ends; all clients then use the"
           + " same object (default: 1, a steady load)";
 

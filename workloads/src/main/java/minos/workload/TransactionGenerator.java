@@ -17,19 +17,24 @@ import org.jspecify.annotations.Nullable;
  * written to an object are different, so that a read shows which write it saw. A new object
  * replaces one that was written often.
  *
- * @param write name of the steps that write, such as {@code append}
+ * @param writeFunction name of the steps that write, such as {@code append}
  * @param keys keys of the objects in use
- * @param writes number of writes to each object, which is also the last value
- * @param fresh the next unused key
+ * @param writeCounts number of writes to each object, which is also the last value
+ * @param nextUnusedKey the next unused key
  */
 public record TransactionGenerator(
-    String write, Seed seed, List<Long> keys, List<Long> writes, long fresh, Sizes sizes)
+    String writeFunction,
+    Seed seed,
+    List<Long> keys,
+    List<Long> writeCounts,
+    long nextUnusedKey,
+    Sizes sizes)
     implements Generator {
   /** The name of the setting for the number of steps. */
-  static final String STEPS = "max-txn-length";
+  static final String STEPS_SETTING = "max-txn-length";
 
-  public static final String WRITES = "max-writes-per-key";
-  public static final String WRITES_MEANING =
+  public static final String WRITES_SETTING = "max-writes-per-key";
+  public static final String WRITES_HELP =
       "number of writes to a key before a new one replaces it (default: 16)";
 
   /** The name of the steps that append to a list. */
@@ -46,33 +51,34 @@ public record TransactionGenerator(
    */
   public record Sizes(int stepsMax, int writesMax) {}
 
-  static Generator of(Workload.Options options, String write) {
-    return of(options, write, options.settings().count(STEPS, STEPS_MAX));
+  static Generator of(Workload.Options options, String writeFunction) {
+    return of(options, writeFunction, options.settings().count(STEPS_SETTING, STEPS_MAX));
   }
 
-  public static TransactionGenerator of(Workload.Options options, String write, int stepsMax) {
+  public static TransactionGenerator of(
+      Workload.Options options, String writeFunction, int stepsMax) {
     return new TransactionGenerator(
-        write,
+        writeFunction,
         new Seed(options.seed()),
         LongStream.range(0, options.keys()).boxed().toList(),
         Collections.nCopies(options.keys(), 0L),
         options.keys(),
-        new Sizes(stepsMax, options.settings().count(WRITES, WRITES_MAX)));
+        new Sizes(stepsMax, options.settings().count(WRITES_SETTING, WRITES_MAX)));
   }
 
   /** Creates a transaction that reads the first objects. */
-  static Generator finalRead(Workload.Options options, String write) {
+  static Generator finalRead(Workload.Options options, String writeFunction) {
     List<Object> reads =
         LongStream.range(0, options.keys()).<Object>mapToObj(TransactionGenerator::read).toList();
-    return Generators.once(transaction(write, reads));
+    return Generators.once(transaction(writeFunction, reads));
   }
 
   /**
    * Creates a transaction that names the kind of its objects, which a transaction of reads alone
    * would not show.
    */
-  private static Invocation transaction(String write, List<Object> steps) {
-    String object = write.equals(APPEND) ? "list" : "register";
+  private static Invocation transaction(String writeFunction, List<Object> steps) {
+    String object = writeFunction.equals(APPEND) ? "list" : "register";
     return new Invocation("txn", null, steps, Map.of("object", object));
   }
 
@@ -84,26 +90,26 @@ public record TransactionGenerator(
   public Next next(Context context) {
     List<Object> steps = new ArrayList<>();
     List<Long> nextKeys = new ArrayList<>(keys);
-    List<Long> counts = new ArrayList<>(writes);
-    long newest = fresh;
+    List<Long> counts = new ArrayList<>(writeCounts);
+    long unusedKey = nextUnusedKey;
     int size = 1 + seed.child("size").below(sizes.stepsMax());
     for (int step = 0; step < size; step++) {
-      Seed chance = seed.child("step " + step);
-      int at = chance.child("list").below(nextKeys.size());
-      if (chance.child("read").flip()) {
+      Seed stepSeed = seed.child("step " + step);
+      int at = stepSeed.child("list").below(nextKeys.size());
+      if (stepSeed.child("read").flip()) {
         steps.add(read(nextKeys.get(at)));
         continue;
       }
       long value = counts.get(at) + 1;
-      steps.add(List.of(write, nextKeys.get(at), value));
+      steps.add(List.of(writeFunction, nextKeys.get(at), value));
       counts.set(at, value);
       if (value == sizes.writesMax()) {
-        nextKeys.set(at, newest++);
+        nextKeys.set(at, unusedKey++);
         counts.set(at, 0L);
       }
     }
     return new Next.Invoke(
-        transaction(write, steps),
-        new TransactionGenerator(write, seed.next(), nextKeys, counts, newest, sizes));
+        transaction(writeFunction, steps),
+        new TransactionGenerator(writeFunction, seed.next(), nextKeys, counts, unusedKey, sizes));
   }
 }

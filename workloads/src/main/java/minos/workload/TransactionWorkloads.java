@@ -27,6 +27,8 @@ public final class TransactionWorkloads {
   private TransactionWorkloads() {}
 
   /**
+   * Creates a transaction workload.
+   *
    * @param write the name of the steps that write, such as {@code append}
    */
   private static Workload of(String name, String summary, String write) {
@@ -41,18 +43,18 @@ public final class TransactionWorkloads {
                 CONSISTENCY,
                 "consistency model of transactions, as in check --consistency (default:"
                     + " what the store promises, or strict-serializable)",
-                TransactionGenerator.STEPS,
+                TransactionGenerator.STEPS_SETTING,
                 "greatest number of steps in a transaction (default: 4)",
-                TransactionGenerator.WRITES,
-                TransactionGenerator.WRITES_MEANING,
+                TransactionGenerator.WRITES_SETTING,
+                TransactionGenerator.WRITES_HELP,
                 WorkloadSettings.PIPELINE,
-                SharedSettings.PIPELINE_MEANING));
+                SharedSettings.PIPELINE_HELP));
   }
 
   private static Checker checker(Workload.Options options) {
-    Optional<String> asked = options.settings().text(CONSISTENCY);
+    Optional<String> requestedLevel = options.settings().text(CONSISTENCY);
     return new IsolationChecker(
-        asked.map(TransactionWorkloads::isolation).orElse(options.isolation()));
+        requestedLevel.map(TransactionWorkloads::isolation).orElse(options.isolation()));
   }
 
   private static Isolation isolation(String name) {

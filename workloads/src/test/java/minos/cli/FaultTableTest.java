@@ -163,7 +163,7 @@ class FaultTableTest {
                 .map(addition ->
                     offer(
                         addition.cell(),
-                        DescribedStoreSystem.described("minos.yaml", PLAIN + addition.keys()),
+                        DescribedStoreSystem.fromDescription("minos.yaml", PLAIN + addition.keys()),
                         world));
     Stream<Offer> reference =
         Stream.of(new RaftKv())

@@ -67,8 +67,8 @@ returned | 11111111 | CLOSED | issue reopen 7 --comment $(id)
 
     CommandResult result =
         LocalProgram.of("bash", "-c", "bash \"$0\" . 2>&1; echo exit $?", SCRIPT.toString())
-            .in(folder)
-            .with("PATH", folder + ":" + System.getenv("PATH"))
+            .inFolder(folder)
+            .withEnvironment("PATH", folder + ":" + System.getenv("PATH"))
             .run(Duration.ofSeconds(30));
 
     assertEquals((calls + "\nexit 0").strip(), result.output().strip());

@@ -80,7 +80,10 @@ class ReferenceTest {
       table(page, "Flaws of " + system.name() + " (`--flaw`)", new TreeMap<>(system.flaws()));
     }
     table(page, "Models (`check --model`)", Models.summaries());
-    table(page, "Consistency models (`check --consistency`)", InstalledExtensions.consistencies());
+    table(
+        page,
+        "Consistency models (`check --consistency`)",
+        InstalledExtensions.consistencyModels());
     table(page, "Aggregate checks (`check --checks`)", AggregateChecks.all());
 
     assertUpToDate("catalogue.md", page.toString());

@@ -64,7 +64,8 @@ class ShippedSuitesTest {
         .filter(group ->
             group != BuiltInFaultType.MEMBERS_JOIN) // the reference store has no spare nodes
         .filter(group -> group != BuiltInFaultType.DELETE_POD) // the suite needs no Kubernetes
-        .filter(group -> group.needs() != Capability.SYSTEM_CALLS) // only for described stores
+        .filter(group ->
+            group.requiredCapability() != Capability.SYSTEM_CALLS) // only for described stores
         .map(BuiltInFaultType::label)
         .forEach(fault -> assertTrue(commands.contains("--faults " + fault + " "), fault));
   }

@@ -40,7 +40,7 @@ class CompatibilityTest {
 
   @Test
   void released_commands_of_the_shell() throws IOException {
-    ReleasedList.assertKept("Shell", Verbs.byNames().keySet());
+    ReleasedList.assertKept("Shell", Verbs.allByName().keySet());
   }
 
   @Test

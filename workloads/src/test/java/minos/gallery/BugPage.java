@@ -39,17 +39,17 @@ final class BugPage {
     List<String> sections = new ArrayList<>();
     for (GalleryStore store : gallery.stores()) {
       for (GalleryBug bug : store.bugs()) {
-        String system = store.system(bug.version());
-        String id = FoundBug.id(system, bug.known().violation());
+        String system = store.systemName(bug.version());
+        String id = FoundBug.id(system, bug.knownBug().violation());
         Optional<FoundBug> run = Optional.ofNullable(found.get(id));
         rows.add(
             "| `%s` | %s | [%s](%s) | %s |\n"
                 .formatted(
                     system,
                     store.promise(),
-                    bug.known().violation(),
-                    bug.known().report(),
-                    bug.fixed().isEmpty() ? "" : bug.fixed()));
+                    bug.knownBug().violation(),
+                    bug.knownBug().report(),
+                    bug.fixedVersion().isEmpty() ? "" : bug.fixedVersion()));
         sections.add(section(store, bug));
 
         if (pictures.contains(picture(id))) {
@@ -66,7 +66,8 @@ final class BugPage {
     return gallery.stores().stream()
         .flatMap(store ->
             store.bugs().stream()
-                .map(bug -> FoundBug.id(store.system(bug.version()), bug.known().violation())))
+                .map(bug ->
+                    FoundBug.id(store.systemName(bug.version()), bug.knownBug().violation())))
         .collect(Collectors.toSet());
   }
 
@@ -76,7 +77,7 @@ final class BugPage {
   }
 
   private static String section(GalleryStore store, GalleryBug bug) {
-    GalleryBug.CleanRun clean = bug.clean();
+    GalleryBug.CleanRun clean = bug.cleanRun();
     return """
 
     ## %s
@@ -88,13 +89,13 @@ final class BugPage {
     That is short for %s. %s%s is valid.
     """
         .formatted(
-            capital(bug.known().violation()),
-            store.system(bug.version()),
+            capital(bug.knownBug().violation()),
+            store.systemName(bug.version()),
             code(bug.options()),
             clean.options().equals(bug.options()) ? "" : "With " + code(clean.options()) + ", ",
             clean.version().equals(bug.version())
                 ? "it"
-                : "`" + store.system(clean.version()) + "`");
+                : "`" + store.systemName(clean.version()) + "`");
   }
 
   private static String code(Map<String, String> options) {

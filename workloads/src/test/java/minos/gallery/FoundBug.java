@@ -50,7 +50,7 @@ record FoundBug(String contradiction) {
 
           bug.contradiction().lines().forEach(lines::add);
         });
-    return JsonTrees.text(root);
+    return JsonTrees.prettyPrint(root);
   }
 
   /** Finds the folder of the newest run with each bug among results. */

@@ -48,15 +48,15 @@ final class GallerySuite {
         if (bug.quick() || !onlyQuick) {
           scenarios.add(
               scenario(
-                  "known bug: " + bug.known().violation(),
-                  store.system(bug.version()),
+                  "known bug: " + bug.knownBug().violation(),
+                  store.systemName(bug.version()),
                   options(store, bug.options()),
                   List.of("expect: invalid", "attempts: " + bug.attempts())));
-          GalleryBug.CleanRun clean = bug.clean();
+          GalleryBug.CleanRun clean = bug.cleanRun();
           scenarios.add(
               scenario(
-                  "without the bug: " + bug.known().violation(),
-                  store.system(clean.version()),
+                  "without the bug: " + bug.knownBug().violation(),
+                  store.systemName(clean.version()),
                   options(store, clean.options()),
                   List.of()));
         }

@@ -48,7 +48,7 @@ class RabbitMqClientTest {
 
     String answer =
         LocalProgram.of("python3", CLIENT.toString(), "localhost", "1", "quorum")
-            .with("PYTHONPATH", folder.toString())
+            .withEnvironment("PYTHONPATH", folder.toString())
             .run(Duration.ofSeconds(30), request)
             .output();
 

@@ -77,7 +77,8 @@ class LinearizabilityTestTest {
     Optional<FaultScript> script = Optional.of(new FaultScript("shrunk", List.of(cut), true));
     Files.writeString(
         Path.of(SCENARIO),
-        new Scenario(List.of(), test.with(test.faults().scripted(script)), 9, 10, Optional.empty())
+        new Scenario(
+                List.of(), test.with(test.faults().withScript(script)), 9, 10, Optional.empty())
             .toJson());
 
     run("fixed", 1);
@@ -131,7 +132,8 @@ class LinearizabilityTestTest {
   private static String command(String method) throws Exception {
     return String.join(
         " ",
-        RunOptions.arguments(seed(method, 3).description(InstalledExtensions.installed()).texts()));
+        RunOptions.arguments(
+            seed(method, 3).description(InstalledExtensions.installed()).toStringMap()));
   }
 
   @Test

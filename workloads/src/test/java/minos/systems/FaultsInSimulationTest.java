@@ -165,7 +165,7 @@ class FaultsInSimulationTest {
   }
 
   private static boolean isWithin(FaultRecord inner, FaultRecord outer) {
-    return outer.askedNanos() < inner.askedNanos()
+    return outer.requestedNanos() < inner.requestedNanos()
         && inner.appliedNanos() != null
         && outer.appliedNanos() != null
         && inner.appliedNanos() < outer.appliedNanos();

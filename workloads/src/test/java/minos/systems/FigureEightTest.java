@@ -110,7 +110,7 @@ class FigureEightTest {
                         InstalledInterpreter.needed("python3"),
                         "src/test/programs/course/raft.py",
                         rule)),
-            new ClientPlan("read-write", PLACES, 0, PLACES).doing(operations()),
+            new ClientPlan("read-write", PLACES, 0, PLACES).withOps(operations()),
             new FaultSelection(cuts.labels(), Optional.of(cuts), FaultTiming.DEFAULT),
             Duration.ofSeconds(10),
             1);

@@ -53,7 +53,7 @@ class HuntTest {
     List<String> told = new ArrayList<>();
 
     List<FlawResult> rows =
-        hunt(List.of(Hunt.NONE, "CL01"), 9, Duration.ofNanos(1))
+        hunt(List.of(Hunt.NO_FLAW, "CL01"), 9, Duration.ofNanos(1))
             .run(1, row -> told.add(row.flaw()));
 
     assertEquals(List.of("none", "CL01"), told);
@@ -66,13 +66,13 @@ class HuntTest {
     int runs = GROUNDS.size();
     Set<BugDetector> judges = EnumSet.allOf(BugDetector.class);
     FlawResult correct =
-        hunt(new Hunt.Settings(List.of(Hunt.NONE), GROUNDS, 1, runs, PLENTY, judges))
+        hunt(new Hunt.Settings(List.of(Hunt.NO_FLAW), GROUNDS, 1, runs, PLENTY, judges))
             .run(1, row -> {})
             .getFirst();
 
     assertEquals(runs, correct.trials(), correct::toString);
     assertEquals(0, correct.caught(), correct::toString);
-    assertEquals(0, correct.unknown(), correct::toString);
+    assertEquals(0, correct.unknownTrials(), correct::toString);
   }
 
   /** Only drawn runs have membership changes, wiped disks and the like. */
@@ -82,7 +82,7 @@ class HuntTest {
     List<TrialConditions> drawn = List.of(new TrialConditions("counter", TrialConditions.SWARM));
     Set<BugDetector> judges = EnumSet.allOf(BugDetector.class);
     FlawResult correct =
-        hunt(new Hunt.Settings(List.of(Hunt.NONE), drawn, 1, 50, PLENTY, judges))
+        hunt(new Hunt.Settings(List.of(Hunt.NO_FLAW), drawn, 1, 50, PLENTY, judges))
             .run(1, row -> {})
             .getFirst();
 

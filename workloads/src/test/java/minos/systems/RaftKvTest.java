@@ -53,7 +53,7 @@ class RaftKvTest {
   @ParameterizedTest(name = "seed {0}")
   @ValueSource(longs = {1, 2, 3})
   void serves_its_clients_through_partitions_kills_and_pauses(long seed) throws Exception {
-    SimCluster<SimulatedKvServer> cluster = start(SimSettings.CALM);
+    SimCluster<SimulatedKvServer> cluster = start(SimSettings.RELIABLE);
     ManualRun session = new ManualRun(time, cluster, seed, 5, 10);
 
     session.suffer(9);
@@ -91,14 +91,14 @@ class RaftKvTest {
   void keeps_what_it_acknowledged_when_every_machine_loses_its_power() throws Exception {
     SimSettings slowDisks =
         new SimSettings(
-            SimSettings.CALM.network(),
-            SimSettings.CALM.tcp(),
-            SimSettings.CALM.loss(),
-            SimSettings.CALM.resets(),
-            SimSettings.CALM.duplication(),
+            SimSettings.RELIABLE.network(),
+            SimSettings.RELIABLE.tcp(),
+            SimSettings.RELIABLE.loss(),
+            SimSettings.RELIABLE.resets(),
+            SimSettings.RELIABLE.duplication(),
             new DelayDistribution(50_000_000, 99_000_000, 0, 99_000_000),
             1,
-            SimSettings.CALM.bias());
+            SimSettings.RELIABLE.extraDelay());
     Cluster cluster = start(slowDisks);
     Completion written = call(cluster.open(0), "write", 42L);
 
@@ -118,7 +118,7 @@ class RaftKvTest {
   @Test
   void sends_a_snapshot_to_one_that_was_away_for_longer_than_logs_are_kept(@TempDir Path folder)
       throws Exception {
-    Cluster cluster = start(SimSettings.CALM);
+    Cluster cluster = start(SimSettings.RELIABLE);
     Node away = cluster.nodes().getLast();
     ManualRun session = new ManualRun(time, cluster, 1, 5, 100);
     session.pass(2 * ManualRun.SECOND);
@@ -144,7 +144,7 @@ class RaftKvTest {
 
   @Test
   void has_one_leader_once_it_serves_and_says_who_answered() throws Exception {
-    Cluster cluster = start(SimSettings.CALM);
+    Cluster cluster = start(SimSettings.RELIABLE);
     Optional<String> atFirst = cluster.leader();
 
     Completion read = call(cluster.open(0), "read", null);
@@ -156,7 +156,7 @@ class RaftKvTest {
 
   @Test
   void leaves_open_what_became_of_a_write_that_nobody_answers() throws Exception {
-    Cluster cluster = start(SimSettings.CALM);
+    Cluster cluster = start(SimSettings.RELIABLE);
     Client client = cluster.open(0);
     call(client, "write", 1L);
 
@@ -169,7 +169,7 @@ class RaftKvTest {
     Completion read = call(client, "read", null);
 
     assertEquals(Op.Type.INFO, write.type());
-    assertEquals(RaftKvSimulation.CALL_LIMIT.toNanos(), limit);
+    assertEquals(RaftKvSimulation.CALL_TIMEOUT.toNanos(), limit);
     assertEquals(Op.Type.FAIL, read.type());
   }
 

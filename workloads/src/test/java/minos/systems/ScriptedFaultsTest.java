@@ -165,8 +165,8 @@ class ScriptedFaultsTest {
 
   private static void requireTimes(Entry asked, FaultRecord fault) {
     assertEquals(asked.fault(), fault.fault());
-    long late = fault.askedNanos() - asked.begin();
-    long longer = fault.inForceNanos() - (asked.end().orElseThrow() - asked.begin());
+    long late = fault.requestedNanos() - asked.begin();
+    long longer = fault.activeNanos() - (asked.end().orElseThrow() - asked.begin());
     assertTrue(0 <= late && late < MOMENT, fault.toString());
     assertTrue(Math.abs(longer) < MOMENT, fault.toString());
     assertTrue(fault.proven() && fault.healed(), fault.toString());

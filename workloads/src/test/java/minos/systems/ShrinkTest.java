@@ -69,20 +69,20 @@ class ShrinkTest {
                 SYSTEM,
                 () -> false)
             .orElseThrow();
-    assertEquals(BugDetector.HISTORY, found.failing().detector());
+    assertEquals(BugDetector.HISTORY, found.reproducer().detector());
     AtomicInteger trials = new AtomicInteger();
 
     RunSchedule least =
         new Shrinker(
                 found.schedule(),
-                new SimulatedTrials(found.failing(), () -> trials.incrementAndGet() > TRIALS, 1),
+                new SimulatedTrials(found.reproducer(), () -> trials.incrementAndGet() > TRIALS, 1),
                 true,
                 false,
                 (what, before, after, runs) -> {})
             .run();
 
-    assertTrue(found.failing().test(least), least::toString);
-    assertTrue(least.operations() <= 10, least::toString);
+    assertTrue(found.reproducer().test(least), least::toString);
+    assertTrue(least.operationCount() <= 10, least::toString);
     assertTrue(least.faults().size() <= 5, least::toString);
   }
 
@@ -106,7 +106,7 @@ class ShrinkTest {
 
     assertFalse(failing.test(schedule));
     assertEquals(
-        Set.of("contradiction cbcc9ee2: a value out of nowhere"), failing.others().keySet());
+        Set.of("contradiction cbcc9ee2: a value out of nowhere"), failing.otherFailures().keySet());
   }
 
   @Test

@@ -82,7 +82,7 @@ class EveryObjectReadTest {
     Set<Object> unread = objects(history, op -> op.time() < healed, false);
     Set<Object> read = objects(history, op -> op.time() >= healed, true);
     assertFalse(unread.isEmpty() || read.isEmpty());
-    unread.removeIf(object -> read.contains(object) || read.contains(OperationEffect.ONLY_OBJECT));
+    unread.removeIf(object -> read.contains(object) || read.contains(OperationEffect.NO_KEY));
     assertEquals(Set.of(), unread);
   }
 

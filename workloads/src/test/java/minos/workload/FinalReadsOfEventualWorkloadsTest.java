@@ -50,7 +50,7 @@ class FinalReadsOfEventualWorkloadsTest {
 
     assertEquals(10 * SECOND, begin(workload, clients));
     assertEquals(
-        10 * SECOND, begin(workload, clients.doing(new OpScript(List.of(), List.of(read)))));
+        10 * SECOND, begin(workload, clients.withOps(new OpScript(List.of(), List.of(read)))));
   }
 
   private static long begin(Workload workload, ClientPlan clients) {

@@ -120,7 +120,7 @@ class WorkloadsTest {
             .map(fault ->
                 new FaultScript.Entry(
                     new Fault.Resolved(fault.fault().unresolved(), requireNonNull(fault.value())),
-                    fault.askedNanos(),
+                    fault.requestedNanos(),
                     OptionalLong.of(requireNonNull(fault.healedNanos()))))
             .toList();
 

@@ -5,10 +5,10 @@ import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 
 /**
- * The limits of one check, and the clock that measures its time; whatever exceeds a limit is
- * unknown.
+ * The limits of one check, and the clock that measures its time; a check that exceeds a limit has
+ * the verdict unknown.
  *
- * @param nanoClock a monotonic clock in nanoseconds; checkers read no other
+ * @param nanoClock a monotonic clock in nanoseconds; the only clock that checkers read
  */
 public record Budget(Limits limits, LongSupplier nanoClock) {
 
@@ -24,7 +24,7 @@ public record Budget(Limits limits, LongSupplier nanoClock) {
 
   /** Returns a test of whether the time limit has passed since this call. */
   public BooleanSupplier startTimer() {
-    long begun = nanoClock.getAsLong();
-    return () -> nanoClock.getAsLong() - begun >= time().toNanos();
+    long startNanos = nanoClock.getAsLong();
+    return () -> nanoClock.getAsLong() - startNanos >= time().toNanos();
   }
 }

@@ -12,19 +12,19 @@ public record ComposedChecker(String name, List<Checker> checkers) implements Ch
 
   @Override
   public Verdict check(Columns history, Budget budget) {
-    List<Verdict> parts =
+    List<Verdict> verdicts =
         checkers.stream()
-            .map(checker -> guarded(checker.name(), () -> checker.check(history, budget)))
+            .map(checker -> verdictOrUnknown(checker.name(), () -> checker.check(history, budget)))
             .toList();
-    return Verdict.of(name, parts);
+    return Verdict.of(name, verdicts);
   }
 
   /**
    * Returns the verdict, or unknown if the checker throws an exception.
    *
-   * @param checker its name
+   * @param checker the checker's name
    */
-  public static Verdict guarded(String checker, Supplier<Verdict> answer) {
+  public static Verdict verdictOrUnknown(String checker, Supplier<Verdict> answer) {
     try {
       return answer.get();
     } catch (RuntimeException | StackOverflowError | OutOfMemoryError e) {

@@ -15,12 +15,12 @@ import minos.model.Model;
  * Operations on one object that contradict each other, with an explanation.
  *
  * @param refused the first operation to return that no order explains
- * @param possible states that the object could have been in when it returned, in words, except for
- *     what an operation of unknown outcome may have left that explains nothing; at most some of
- *     very many; empty if they are not known
+ * @param possible descriptions of the states that the object could have been in when that operation
+ *     returned. States left by an operation of unknown outcome that explains nothing are omitted,
+ *     and a very long list is cut off; empty if the states are not known
  * @param certificate the contradiction, by a named rule
  * @param explanation the contradiction step by step, in sentences; computed on demand
- * @param order a longest legal order of its operations; empty if none is known
+ * @param order a longest legal order of the counterexample's operations; empty if none is known
  */
 public record Counterexample(
     Operation refused,
@@ -43,13 +43,13 @@ public record Counterexample(
    * A copy with a detailed explanation, computed from the model and all operations on the object.
    */
   public Counterexample explained(Model<?> model, Supplier<List<Operation>> history) {
-    Certificate named = ViolationExplainer.named(certificate, history);
+    Certificate named = ViolationExplainer.refine(certificate, history);
     return new Counterexample(
         refused,
         possible,
         named,
-        () -> Reasons.of(ViolationExplainer.inFull(model, named, refused, history.get())),
-        () -> ViolationExplainer.furthest(model, named, refused));
+        () -> Reasons.of(ViolationExplainer.explainInFull(model, named, refused, history.get())),
+        () -> ViolationExplainer.longestLegalPrefix(model, named, refused));
   }
 
   /**

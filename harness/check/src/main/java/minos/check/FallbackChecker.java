@@ -13,11 +13,12 @@ public record FallbackChecker(String name, List<Checker> checkers) implements Ch
 
   @Override
   public Verdict check(Columns history, Budget budget) {
-    Verdict first = ComposedChecker.guarded(name, () -> checkers.getFirst().check(history, budget));
+    Verdict first =
+        ComposedChecker.verdictOrUnknown(name, () -> checkers.getFirst().check(history, budget));
     Verdict verdict = first;
     for (int next = 1; next < checkers.size() && isUnknown(verdict); next++) {
       Checker other = checkers.get(next);
-      verdict = ComposedChecker.guarded(name, () -> other.check(history, budget));
+      verdict = ComposedChecker.verdictOrUnknown(name, () -> other.check(history, budget));
     }
     return isUnknown(verdict) ? first : verdict;
   }

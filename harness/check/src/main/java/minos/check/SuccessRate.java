@@ -21,33 +21,40 @@ public record SuccessRate(Map<String, Counts> counts, Map<String, String> errors
    * The number of successful operations that a meaningful test needs, unless only few operations
    * were started.
    */
-  private static final int OK_MIN = 10;
+  private static final int MIN_SUCCESSES = 10;
 
-  private static final int SHARE_OK_MIN = 10;
+  private static final int ATTEMPTS_PER_SUCCESS = 10;
 
   /** An operation that was tried less often than this may fail each time by coincidence. */
-  public static final int TRIED_MIN = 30;
+  public static final int MIN_ATTEMPTS = 30;
 
   /**
    * An operation that never succeeded is reported only if at least this many successes were to be
    * expected, judging by all other operations.
    */
-  private static final int EXPECTED_MIN = 10;
+  private static final int MIN_EXPECTED_SUCCESSES = 10;
 
   /** Counts the operations of a recorded history. */
   public static SuccessRate of(Columns columns) {
-    long[][] ended = new long[columns.fs()][Columns.OPEN + 1];
+    long[][] outcomeCounts = new long[columns.fs()][Columns.OPEN + 1];
     for (int operation = 0; operation < columns.size(); operation++) {
-      ended[columns.f(operation)][columns.outcome(operation)]++;
+      outcomeCounts[columns.f(operation)][columns.outcome(operation)]++;
     }
     Map<String, Counts> counts = new TreeMap<>();
     Map<String, String> errors = new TreeMap<>();
-    for (int f = 0; f < ended.length; f++) {
-      long[] of = ended[f];
-      long begun = of[Columns.OK] + of[Columns.FAIL] + of[Columns.INFO] + of[Columns.OPEN];
+    for (int f = 0; f < outcomeCounts.length; f++) {
+      long[] byOutcome = outcomeCounts[f];
+      long begun =
+          byOutcome[Columns.OK]
+              + byOutcome[Columns.FAIL]
+              + byOutcome[Columns.INFO]
+              + byOutcome[Columns.OPEN];
       String name = columns.fAt(f);
-      counts.put(name, new Counts(begun, of[Columns.OK], of[Columns.FAIL], of[Columns.INFO]));
-      if (of[Columns.OK] == 0) {
+      counts.put(
+          name,
+          new Counts(
+              begun, byOutcome[Columns.OK], byOutcome[Columns.FAIL], byOutcome[Columns.INFO]));
+      if (byOutcome[Columns.OK] == 0) {
         firstError(columns, f).ifPresent(error -> errors.put(name, error));
       }
     }
@@ -79,32 +86,35 @@ public record SuccessRate(Map<String, Counts> counts, Map<String, String> errors
    * empty if it has enough. A few operations that all failed are accepted, since people write such
    * examples, and Knossos has some.
    */
-  public Optional<String> tooFew() {
+  public Optional<String> tooFewReason() {
     Counts total = total();
-    boolean example = total.fail() == total.begun() && total.begun() < OK_MIN;
-    return example ? Optional.empty() : tooFew(0, "");
+    boolean isSmallExample = total.fail() == total.begun() && total.begun() < MIN_SUCCESSES;
+    return isSmallExample ? Optional.empty() : tooFewReason(0, "");
   }
 
   /**
-   * @param besides successful operations that do not count
-   * @param when the others succeeded, for the sentence: {@code " under load"}, or nothing
+   * Explains in one sentence why too few operations succeeded; empty if enough did.
+   *
+   * @param ignoredSuccesses the number of successful operations that do not count
+   * @param phase the phase of the counted operations, for the sentence: {@code " under load"}, or
+   *     empty
    */
-  public Optional<String> tooFew(long besides, String when) {
+  public Optional<String> tooFewReason(long ignoredSuccesses, String phase) {
     Counts total = total();
     if (total.begun() == 0) {
       return Optional.of("No client started an operation.");
     }
-    long ok = total.ok() - besides;
+    long ok = total.ok() - ignoredSuccesses;
     String begun = total.begun() == 1 ? "1 operation" : total.begun() + " operations";
     if (ok == 0) {
       return Optional.of(
           "None of %s succeeded%s%s."
-              .formatted(begun, when, because(errors.values().stream().findFirst())));
+              .formatted(begun, phase, errorSuffix(errors.values().stream().findFirst())));
     }
-    return total.begun() >= SHARE_OK_MIN * OK_MIN && ok < OK_MIN
+    return total.begun() >= ATTEMPTS_PER_SUCCESS * MIN_SUCCESSES && ok < MIN_SUCCESSES
         ? Optional.of(
             "Only %d of %s succeeded%s: at least %d are needed for a meaningful test."
-                .formatted(ok, begun, when, OK_MIN))
+                .formatted(ok, begun, phase, MIN_SUCCESSES))
         : Optional.empty();
   }
 
@@ -113,7 +123,8 @@ public record SuccessRate(Map<String, Counts> counts, Map<String, String> errors
    * tested.
    */
   public Stream<String> neverSucceeded() {
-    return neverSucceeded(it -> it.begun() >= TRIED_MIN && expectedSuccesses(it) >= EXPECTED_MIN);
+    return neverSucceeded(
+        it -> it.begun() >= MIN_ATTEMPTS && expectedSuccesses(it) >= MIN_EXPECTED_SUCCESSES);
   }
 
   public Stream<String> neverSucceeded(Predicate<Counts> wasTriedEnough) {
@@ -124,13 +135,13 @@ public record SuccessRate(Map<String, Counts> counts, Map<String, String> errors
                 .formatted(
                     each.getValue().begun(),
                     each.getKey(),
-                    because(Optional.ofNullable(errors.get(each.getKey())))));
+                    errorSuffix(Optional.ofNullable(errors.get(each.getKey())))));
   }
 
   /**
-   * The number of successes if these operations were as successful as all others. The share of the
-   * others counts twice: a compare-and-set fails if it reaches a node that is not the leader, and
-   * also if the write did so whose value it expects.
+   * The number of successes if these operations were as successful as all others. The success rate
+   * of the others is squared: a compare-and-set fails if either it or the write of its expected
+   * value reached a node that is not the leader.
    */
   private double expectedSuccesses(Counts failed) {
     Counts total = total();
@@ -138,7 +149,7 @@ public record SuccessRate(Map<String, Counts> counts, Map<String, String> errors
     return failed.begun() * share * share;
   }
 
-  private static String because(Optional<String> error) {
+  private static String errorSuffix(Optional<String> error) {
     return error.map(first -> "; first error: " + first).orElse("");
   }
 }

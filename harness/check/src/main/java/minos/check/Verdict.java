@@ -10,9 +10,10 @@ import minos.check.proof.ViolationExplainer;
 /**
  * The result of a check, with the reasons for it.
  *
- * @param checker its name
- * @param reasons whole sentences; never empty unless valid, and then they are notes. Combine them
- *     through {@link Reasons}, so that reports can name their operations by time
+ * @param checker the name of the checker
+ * @param reasons whole sentences; at least one unless the verdict is valid, in which case they are
+ *     notes. Combine them through {@link Reasons}, so that reports can name their operations by
+ *     time
  * @param parts verdicts that this one combines, such as one for each key; may be empty
  * @param counterexample what cannot be explained, if this verdict itself (not a part) found one
  */
@@ -61,7 +62,7 @@ public record Verdict(
     List<Reason> reasons = new ArrayList<>();
     for (Verdict part : parts) {
       validity = validity.and(part.validity());
-      for (Reason reason : Reasons.in(part.reasons())) {
+      for (Reason reason : Reasons.unwrap(part.reasons())) {
         reasons.add(Reason.of(prefix(checker, part), reason));
       }
     }

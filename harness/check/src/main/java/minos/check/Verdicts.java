@@ -22,13 +22,13 @@ public final class Verdicts {
   }
 
   /** Returns the verdict, or unknown if it rests on an {@link ExternalModel} that has failed. */
-  public static Verdict confirm(Model<?> model, Verdict verdict) {
+  public static Verdict unknownIfModelFailed(Model<?> model, Verdict verdict) {
     return ExternalModel.failureOf(model)
         .map(why -> Verdict.unknown(verdict.checker(), "Not checked: " + why + "."))
         .orElse(verdict);
   }
 
-  /** Those of the verdict itself and of all its parts, in their order. */
+  /** The counterexamples of the verdict and of all its parts, in order. */
   public static Stream<Counterexample> counterexamples(Verdict verdict) {
     return Stream.concat(
         verdict.counterexample().stream(),

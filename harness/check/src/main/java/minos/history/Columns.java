@@ -30,17 +30,17 @@ public final class Columns {
   /** The number that stands for a missing completion. */
   public static final int NEVER = -1;
 
-  private final ColumnsBuilder from;
+  private final ColumnsBuilder builder;
 
   /** The events in their order, as the numbers that {@link #event} returns. */
   private final int[] events;
 
-  Columns(ColumnsBuilder from) {
-    this(from, from.events);
+  Columns(ColumnsBuilder builder) {
+    this(builder, builder.events);
   }
 
-  private Columns(ColumnsBuilder from, int[] events) {
-    this.from = from;
+  private Columns(ColumnsBuilder builder, int[] events) {
+    this.builder = builder;
     this.events = events;
   }
 
@@ -55,12 +55,12 @@ public final class Columns {
 
   /** Number of operations. */
   public int size() {
-    return from.size;
+    return builder.size;
   }
 
   /** Whether the history has no events at all, not even of the nemesis. */
   public boolean isEmpty() {
-    return from.isEmpty();
+    return builder.isEmpty();
   }
 
   /**
@@ -68,12 +68,12 @@ public final class Columns {
    * the operations of one process are in order.
    */
   public boolean hasRealTime() {
-    return from.hasRealTime;
+    return builder.hasRealTime;
   }
 
   /** Number of events: invocations and completions of clients. */
   public int events() {
-    return from.eventCount;
+    return builder.eventCount;
   }
 
   /**
@@ -85,81 +85,81 @@ public final class Columns {
   }
 
   public Values values() {
-    return from.values;
+    return builder.values;
   }
 
   /** Number of objects. */
   public int keys() {
-    return from.keys.size();
+    return builder.keys.size();
   }
 
   public int key(int operation) {
-    return from.key[operation];
+    return builder.key[operation];
   }
 
   /** The key of an object; null if there is only one object, without a key. */
   public @Nullable Object keyAt(int key) {
-    return from.values.get((int) from.keys.key(key));
+    return builder.values.get((int) builder.keys.key(key));
   }
 
   /** Whether the history has no keys, but every value has the form {@code [key, value]}. */
   public boolean looksLikeTuples() {
-    return IndependentTuples.areIn(from);
+    return IndependentTuples.areAllTuples(builder);
   }
 
   /** The number of different operation names. */
   public int fs() {
-    return from.fs.size();
+    return builder.fs.size();
   }
 
   public int f(int operation) {
-    return from.f[operation];
+    return builder.f[operation];
   }
 
   /** The operation name with this number, such as {@code read}. */
   public String fAt(int f) {
-    return String.valueOf(from.values.get((int) from.fs.key(f)));
+    return String.valueOf(builder.values.get((int) builder.fs.key(f)));
   }
 
   public int process(int operation) {
-    return (int) from.processes.key(from.process[operation]);
+    return (int) builder.processes.key(builder.process[operation]);
   }
 
   public byte outcome(int operation) {
-    return from.outcome[operation];
+    return builder.outcome[operation];
   }
 
   public boolean isOk(int operation) {
-    return from.outcome[operation] == OK;
+    return builder.outcome[operation] == OK;
   }
 
   public boolean isFailed(int operation) {
-    return from.outcome[operation] == FAIL;
+    return builder.outcome[operation] == FAIL;
   }
 
   public int argument(int operation) {
-    return from.argument[operation];
+    return builder.argument[operation];
   }
 
   /** The value of the completion; nil if there is no completion. */
   public int result(int operation) {
-    return from.result[operation];
+    return builder.result[operation];
   }
 
   public int invoked(int operation) {
-    return from.invoked[operation];
+    return builder.invoked[operation];
   }
 
   /** The event of the completion (ok, fail or info); {@link #NEVER} if there is none. */
   public int completed(int operation) {
-    return from.completed[operation];
+    return builder.completed[operation];
   }
 
-  /** Number of operations with an outcome. */
+  /** The number of operations with the given outcome. */
   public long count(byte outcome) {
     long count = 0;
-    for (int operation = 0; operation < from.size; operation++) {
-      count += from.outcome[operation] == outcome ? 1 : 0;
+    for (int operation = 0; operation < builder.size; operation++) {
+      count += builder.outcome[operation] == outcome ? 1 : 0;
     }
     return count;
   }
@@ -170,13 +170,13 @@ public final class Columns {
     if (completed(operation) == NEVER) {
       return new Operation(invocation, Optional.empty());
     }
-    Op.Type type = end(outcome(operation));
+    Op.Type type = completionType(outcome(operation));
     return new Operation(
         invocation, Optional.of(op(operation, completed(operation), type, result(operation))));
   }
 
   /** The type of the completion that leads to an outcome. */
-  private static Op.Type end(byte outcome) {
+  private static Op.Type completionType(byte outcome) {
     return switch (outcome) {
       case OK -> Op.Type.OK;
       case FAIL -> Op.Type.FAIL;
@@ -186,20 +186,21 @@ public final class Columns {
 
   /** Passes every op to a function, including those of the nemesis, in the order of the history. */
   public <E extends Exception> void forEachOp(Taker<E> taker) throws E {
-    int done = 0;
+    int nextNemesisOp = 0;
     for (int event = 0; event < events(); event++) {
-      for (; done < from.nemesis.size(); done++) {
-        Op op = from.nemesis.get(done);
-        if (op.index() > from.index(event)) {
+      for (; nextNemesisOp < builder.nemesis.size(); nextNemesisOp++) {
+        Op op = builder.nemesis.get(nextNemesisOp);
+        if (op.index() > builder.index(event)) {
           break;
         }
         taker.take(op);
       }
       int operation = event(event) >> 1;
-      Operation both = operation(operation);
-      taker.take((event(event) & 1) == 0 ? both.invocation() : both.completion().orElseThrow());
+      Operation recorded = operation(operation);
+      taker.take(
+          (event(event) & 1) == 0 ? recorded.invocation() : recorded.completion().orElseThrow());
     }
-    for (Op op : from.nemesis.subList(done, from.nemesis.size())) {
+    for (Op op : builder.nemesis.subList(nextNemesisOp, builder.nemesis.size())) {
       taker.take(op);
     }
   }
@@ -211,68 +212,70 @@ public final class Columns {
 
   /** Converts the columns to ops. */
   public History history() {
-    List<Op> ops = new ArrayList<>(events() + from.nemesis.size());
+    List<Op> ops = new ArrayList<>(events() + builder.nemesis.size());
     this.<RuntimeException>forEachOp(ops::add);
     return new History(ops);
   }
 
   private Op op(int operation, int event, Op.Type type, int value) {
     return new Op(
-        from.index(event),
-        from.times[event],
+        builder.index(event),
+        builder.times[event],
         process(operation),
         type,
         fAt(f(operation)),
         keyAt(key(operation)),
-        from.values.get(value),
+        builder.values.get(value),
         furtherFields(event));
   }
 
-  /** The fields of an event that are no part of its operation, as in {@link Op#extra}. */
-  @SuppressWarnings("unchecked") // only maps of fields are given to it
+  /** The extra fields of an event, as in {@link Op#extra}. */
+  @SuppressWarnings("unchecked") // extras are always maps of fields
   public Map<String, Object> furtherFields(int event) {
-    return from.values.get(from.extra(event)) instanceof Map<?, ?> fields
+    return builder.values.get(builder.extra(event)) instanceof Map<?, ?> fields
         ? (Map<String, Object>) fields
         : Map.of();
   }
 
   /** When an event happened, in nanoseconds since the run began. */
   public long time(int event) {
-    return from.times[event];
+    return builder.times[event];
   }
 
   /**
-   * A copy in which some operations begin earlier. Only {@link #event} and {@link #byKey} use the
-   * new order; all else returns what was recorded.
+   * A copy in which some operations are invoked earlier. Only {@link #event} and {@link #byKey} use
+   * the new order; all other methods return what was recorded.
    *
-   * @param moved whether an operation begins earlier
-   * @param begin the new time of such an operation; not before that of one which began earlier
+   * @param moved whether an operation is invoked earlier
+   * @param invocationTime the new invocation time; must keep the moved operations in their original
+   *     order
    */
-  public Columns withBeginsAt(IntPredicate moved, IntToLongFunction begin) {
-    boolean[] early = new boolean[events()];
-    int[] earlier = new int[events()];
-    int moving = 0;
-    for (int event = 0; event < early.length; event++) {
-      early[event] = (events[event] & 1) == 0 && moved.test(events[event] >> 1);
-      if (early[event]) {
-        earlier[moving++] = events[event];
+  public Columns withBeginsAt(IntPredicate moved, IntToLongFunction invocationTime) {
+    boolean[] isMoved = new boolean[events()];
+    int[] movedEvents = new int[events()];
+    int movedCount = 0;
+    for (int event = 0; event < isMoved.length; event++) {
+      isMoved[event] = (events[event] & 1) == 0 && moved.test(events[event] >> 1);
+      if (isMoved[event]) {
+        movedEvents[movedCount++] = events[event];
       }
     }
-    int[] order = new int[early.length];
+    int[] order = new int[isMoved.length];
     int next = 0;
     int placed = 0;
-    for (int event = 0; event < early.length; event++) {
-      while (next < moving && begin.applyAsLong(earlier[next] >> 1) <= from.times[event]) {
-        order[placed++] = earlier[next++];
+    for (int event = 0; event < isMoved.length; event++) {
+      while (next < movedCount
+          && invocationTime.applyAsLong(movedEvents[next] >> 1) <= builder.times[event]) {
+        order[placed++] = movedEvents[next++];
       }
-      if (!early[event]) {
+      if (!isMoved[event]) {
         order[placed++] = events[event];
       }
     }
-    while (next < moving) {
-      order[placed++] = earlier[next++];
+    while (next < movedCount) {
+      order[placed++] = movedEvents[next++];
     }
-    return new Columns(from, order);
+    return new Columns(builder, order);
   }
 
   /** Like {@link #withBeginsAt}, with operations that all begin this much earlier. */
@@ -293,8 +296,8 @@ public final class Columns {
       return new ByKey(new int[] {0, events()}, events);
     }
     int[] starts = new int[keys() + 1];
-    for (int operation = 0; operation < from.size; operation++) {
-      starts[from.key[operation] + 1] += from.completed[operation] == NEVER ? 1 : 2;
+    for (int operation = 0; operation < builder.size; operation++) {
+      starts[builder.key[operation] + 1] += builder.completed[operation] == NEVER ? 1 : 2;
     }
     for (int key = 0; key < keys(); key++) {
       starts[key + 1] += starts[key];
@@ -302,7 +305,7 @@ public final class Columns {
     int[] ends = starts.clone();
     int[] sorted = new int[events()];
     for (int event = 0; event < sorted.length; event++) {
-      sorted[ends[from.key[events[event] >> 1]]++] = events[event];
+      sorted[ends[builder.key[events[event] >> 1]]++] = events[event];
     }
     return new ByKey(starts, sorted);
   }

@@ -10,7 +10,7 @@ import java.util.Optional;
 public final class ColumnsBuilder {
   private static final int CAPACITY_MIN = 1024;
   private static final int IDLE = 0;
-  private static final int GONE = -1;
+  private static final int CRASHED = -1;
 
   final Values values = new Values();
   DenseNumbering keys = new DenseNumbering();
@@ -32,11 +32,11 @@ public final class ColumnsBuilder {
   /** The index of each event; empty until an index differs from the event's number. */
   private long[] indices = {};
 
-  /** The further fields of each event; empty until an event has some. */
+  /** The extra fields of each event; empty until an event has some. */
   private int[] extras = {};
 
-  /** For each process, its open operation plus one, or {@code IDLE} or {@code GONE}. */
-  private int[] open;
+  /** For each process, its open operation plus one, or {@link #IDLE} or {@link #CRASHED}. */
+  private int[] processStates;
 
   /** The operations of the nemesis; their indices give their positions in the history. */
   final List<Op> nemesis = new ArrayList<>();
@@ -67,7 +67,7 @@ public final class ColumnsBuilder {
     outcome = new byte[operations];
     events = new int[2 * operations];
     times = new long[2 * operations];
-    open = new int[operations];
+    processStates = new int[operations];
   }
 
   /** A view of the events so far. */
@@ -99,7 +99,7 @@ public final class ColumnsBuilder {
   /** Adds an op; returns what is wrong with it if it violates a rule. */
   public Optional<String> add(Op op) {
     if (op.isByNemesis()) {
-      return nemesis(op);
+      return addNemesisOp(op);
     }
     return add(
         op.index(),
@@ -113,9 +113,9 @@ public final class ColumnsBuilder {
   }
 
   /**
-   * Adds an op that is known to fit.
+   * Adds an op that is known to be well-formed.
    *
-   * @throws IllegalArgumentException with the objection, if it does not
+   * @throws IllegalArgumentException with the violated rule, if it is not
    */
   public void addOrThrow(Op op) {
     Optional<String> objection = add(op);
@@ -124,7 +124,7 @@ public final class ColumnsBuilder {
     }
   }
 
-  private Optional<String> nemesis(Op op) {
+  private Optional<String> addNemesisOp(Op op) {
     if (op.index() <= lastIndex || op.time() < lastTime) {
       return Optional.of(objection(op));
     }
@@ -134,43 +134,59 @@ public final class ColumnsBuilder {
     return Optional.empty();
   }
 
-  /** Adds an op whose name, key, value and further fields are given by their numbers. */
+  /** Adds an op whose name, key, value and extra fields are given by their numbers. */
   public Optional<String> add(
-      long index, long time, int by, Op.Type type, int name, int object, int value, int extra) {
-    int number = numberOf(by);
-    int now = open[number];
+      long index,
+      long time,
+      int processId,
+      Op.Type type,
+      int name,
+      int object,
+      int value,
+      int extra) {
+    int number = indexOfProcess(processId);
+    int processState = processStates[number];
     boolean wellFormed =
         index > lastIndex
             && time >= lastTime
-            && (type == Op.Type.INVOKE ? now == IDLE : completes(now, name, object));
+            && (type == Op.Type.INVOKE
+                ? processState == IDLE
+                : completes(processState, name, object));
     if (!wellFormed) {
       String named = String.valueOf(values.get(name));
       return Optional.of(
           objection(
               new Op(
-                  index, time, by, type, named, values.get(object), values.get(value), Map.of())));
+                  index,
+                  time,
+                  processId,
+                  type,
+                  named,
+                  values.get(object),
+                  values.get(value),
+                  Map.of())));
     }
     lastIndex = index;
     lastTime = time;
     if (type == Op.Type.INVOKE) {
       invoke(number, name, object, value);
     } else {
-      complete(number, now, type, value);
+      complete(number, processState, type, value);
     }
-    note(index, time, extra);
+    storeMetadata(index, time, extra);
     return Optional.empty();
   }
 
   /** Whether a process has an operation without a completion. */
-  public boolean isBusy(int by) {
-    int number = numberOf(by);
-    return open[number] > IDLE;
+  public boolean isBusy(int processId) {
+    int number = indexOfProcess(processId);
+    return processStates[number] > IDLE;
   }
 
   /** Whether an op has the name and the key of the operation that its process has begun. */
   public boolean mayComplete(Op op) {
-    int number = numberOf(op.process());
-    return completes(open[number], values.of(op.f()), values.of(op.key()));
+    int number = indexOfProcess(op.process());
+    return completes(processStates[number], values.of(op.f()), values.of(op.key()));
   }
 
   /** Whether an operation has this name. */
@@ -178,10 +194,10 @@ public final class ColumnsBuilder {
     return fs.find(values.find(name)) >= 0;
   }
 
-  /** Takes the number of a process for later events; returns false if it is in use. */
-  public boolean reserveProcess(int by) {
+  /** Reserves a process number for later events; returns false if it is in use. */
+  public boolean reserveProcess(int processId) {
     int known = processes.size();
-    return numberOf(by) == known;
+    return indexOfProcess(processId) == known;
   }
 
   /** The invocation or completion with this index. */
@@ -190,8 +206,10 @@ public final class ColumnsBuilder {
     if (at < 0 || at >= eventCount) {
       return Optional.empty();
     }
-    Operation both = columns().operation(events[(int) at] >> 1);
-    return (events[(int) at] & 1) == 0 ? Optional.of(both.invocation()) : both.completion();
+    Operation operation = columns().operation(events[(int) at] >> 1);
+    return (events[(int) at] & 1) == 0
+        ? Optional.of(operation.invocation())
+        : operation.completion();
   }
 
   /** Replaces the value of an event by the one with this number. */
@@ -204,28 +222,30 @@ public final class ColumnsBuilder {
     outcome[operation] = Columns.FAIL;
   }
 
-  /** Says that only the events of one process are in the order in which they happened. */
+  /** Records that events are in real-time order only within each process. */
   public void markWithoutRealTime() {
     hasRealTime = false;
   }
 
-  private int numberOf(int by) {
-    int number = processes.of(by);
-    if (number >= open.length) {
-      open = Arrays.copyOf(open, 2 * number);
+  private int indexOfProcess(int processId) {
+    int number = processes.of(processId);
+    if (number >= processStates.length) {
+      processStates = Arrays.copyOf(processStates, 2 * number);
     }
     return number;
   }
 
-  private boolean completes(int now, int name, int object) {
-    return now > IDLE && fs.key(f[now - 1]) == name && keys.key(key[now - 1]) == object;
+  private boolean completes(int processState, int name, int object) {
+    return processState > IDLE
+        && fs.key(f[processState - 1]) == name
+        && keys.key(key[processState - 1]) == object;
   }
 
-  private void invoke(int by, int name, int object, int value) {
+  private void invoke(int processIndex, int name, int object, int value) {
     if (size == f.length) {
       growOperations();
     }
-    process[size] = by;
+    process[size] = processIndex;
     f[size] = fs.of(name);
     key[size] = keys.of(object);
     argument[size] = value;
@@ -233,11 +253,11 @@ public final class ColumnsBuilder {
     completed[size] = Columns.NEVER;
     outcome[size] = Columns.OPEN;
     append(2 * size);
-    open[by] = ++size;
+    processStates[processIndex] = ++size;
   }
 
-  private void complete(int by, int now, Op.Type type, int value) {
-    int operation = now - 1;
+  private void complete(int processIndex, int processState, Op.Type type, int value) {
+    int operation = processState - 1;
     result[operation] = value;
     completed[operation] = eventCount;
     outcome[operation] =
@@ -247,22 +267,22 @@ public final class ColumnsBuilder {
           case INFO, INVOKE -> Columns.INFO;
         };
     append(2 * operation + 1);
-    open[by] = type == Op.Type.INFO ? GONE : IDLE;
+    processStates[processIndex] = type == Op.Type.INFO ? CRASHED : IDLE;
   }
 
   private void append(int event) {
     if (eventCount == events.length) {
-      int longer = eventCount + (eventCount >> 1);
-      events = Arrays.copyOf(events, longer);
-      times = Arrays.copyOf(times, longer);
-      indices = indices.length == 0 ? indices : Arrays.copyOf(indices, longer);
-      extras = extras.length == 0 ? extras : Arrays.copyOf(extras, longer);
+      int capacity = eventCount + (eventCount >> 1);
+      events = Arrays.copyOf(events, capacity);
+      times = Arrays.copyOf(times, capacity);
+      indices = indices.length == 0 ? indices : Arrays.copyOf(indices, capacity);
+      extras = extras.length == 0 ? extras : Arrays.copyOf(extras, capacity);
     }
     events[eventCount++] = event;
   }
 
-  /** Stores time, index and further fields of the last event. */
-  private void note(long index, long time, int extra) {
+  /** Stores time, index and extra fields of the last event. */
+  private void storeMetadata(long index, long time, int extra) {
     int event = eventCount - 1;
     times[event] = time;
     if (indices.length == 0 && index != event) {
@@ -281,15 +301,15 @@ public final class ColumnsBuilder {
   }
 
   private void growOperations() {
-    int longer = size + (size >> 1);
-    process = Arrays.copyOf(process, longer);
-    f = Arrays.copyOf(f, longer);
-    key = Arrays.copyOf(key, longer);
-    argument = Arrays.copyOf(argument, longer);
-    result = Arrays.copyOf(result, longer);
-    invoked = Arrays.copyOf(invoked, longer);
-    completed = Arrays.copyOf(completed, longer);
-    outcome = Arrays.copyOf(outcome, longer);
+    int capacity = size + (size >> 1);
+    process = Arrays.copyOf(process, capacity);
+    f = Arrays.copyOf(f, capacity);
+    key = Arrays.copyOf(key, capacity);
+    argument = Arrays.copyOf(argument, capacity);
+    result = Arrays.copyOf(result, capacity);
+    invoked = Arrays.copyOf(invoked, capacity);
+    completed = Arrays.copyOf(completed, capacity);
+    outcome = Arrays.copyOf(outcome, capacity);
   }
 
   /**
@@ -300,12 +320,12 @@ public final class ColumnsBuilder {
     WellFormednessCheck rules = new WellFormednessCheck();
     Columns columns = columns();
     // Only the last operation of a process can be open, or have ended with an info.
-    int standing = size - 1;
-    while (standing >= 0 && processes.key(process[standing]) != op.process()) {
-      standing--;
+    int lastOfProcess = size - 1;
+    while (lastOfProcess >= 0 && processes.key(process[lastOfProcess]) != op.process()) {
+      lastOfProcess--;
     }
-    if (standing >= 0 && isStanding(standing)) {
-      Operation before = columns.operation(standing);
+    if (lastOfProcess >= 0 && isOpenOrInfo(lastOfProcess)) {
+      Operation before = columns.operation(lastOfProcess);
       rules.objection(before.invocation());
       before.completion().ifPresent(rules::objection);
     }
@@ -318,7 +338,7 @@ public final class ColumnsBuilder {
         .orElseThrow(() -> new IllegalStateException("no rule rejects " + op));
   }
 
-  private boolean isStanding(int operation) {
+  private boolean isOpenOrInfo(int operation) {
     return outcome[operation] == Columns.OPEN || outcome[operation] == Columns.INFO;
   }
 }

@@ -9,10 +9,10 @@ public final class EmptyInitialValueDetector {
   private EmptyInitialValueDetector() {}
 
   /**
-   * Whether the initial value is the empty text, as in porcupine's key-value histories: a read
+   * Whether the initial value is the empty string, as in porcupine's key-value histories: a read
    * returned it although nobody had written it, and no read returned nil.
    */
-  public static boolean isEmpty(Columns columns) {
+  public static boolean startsWithEmptyString(Columns columns) {
     int empty = columns.values().find("");
     if (empty == Values.NONE) {
       return false;
@@ -21,11 +21,11 @@ public final class EmptyInitialValueDetector {
     for (int operation = 0; operation < columns.size(); operation++) {
       boolean reads = READS.contains(columns.fAt(columns.f(operation)));
       int value = reads ? columns.result(operation) : columns.argument(operation);
-      boolean counts = !reads || columns.isOk(operation);
-      if (counts && (reads ? value == Values.NIL : value == empty)) {
+      boolean isRelevant = !reads || columns.isOk(operation);
+      if (isRelevant && (reads ? value == Values.NIL : value == empty)) {
         return false;
       }
-      found |= counts && reads && value == empty;
+      found |= isRelevant && reads && value == empty;
     }
     return found;
   }

@@ -14,7 +14,9 @@ import java.util.Optional;
 public record History(List<Op> ops) {
 
   /**
-   * @throws IllegalArgumentException if it is not well-formed; names the op
+   * Copies and validates the ops.
+   *
+   * @throws IllegalArgumentException if the history is not well-formed; the message names the op
    */
   public History {
     ops = List.copyOf(ops);

@@ -20,15 +20,15 @@ public final class IndependentTuples {
    *
    * @return whether they were split
    */
-  public static boolean takeApart(ColumnsBuilder columns) {
-    if (!areIn(columns)) {
+  public static boolean split(ColumnsBuilder columns) {
+    if (!areAllTuples(columns)) {
       return false;
     }
     Values values = columns.values;
     DenseNumbering keys = new DenseNumbering();
     for (int operation = 0; operation < columns.size; operation++) {
-      int argument = nested(columns, operation, columns.argument[operation]);
-      int result = nested(columns, operation, columns.result[operation]);
+      int argument = withNestedCas(columns, operation, columns.argument[operation]);
+      int result = withNestedCas(columns, operation, columns.result[operation]);
       int object = values.first(argument);
       columns.key[operation] = keys.of(object);
       columns.argument[operation] = values.second(argument);
@@ -43,7 +43,7 @@ public final class IndependentTuples {
   /**
    * The value of an operation, with {@code [key, old, new]} of a cas as {@code [key, [old, new]]}.
    */
-  private static int nested(ColumnsBuilder columns, int operation, int value) {
+  private static int withNestedCas(ColumnsBuilder columns, int operation, int value) {
     Values values = columns.values;
     int pair = values.withoutLast(value);
     return pair != Values.NONE && values.first(pair) != Values.NONE && isCas(columns, operation)
@@ -56,7 +56,7 @@ public final class IndependentTuples {
   }
 
   /** Whether the history has no keys, and every invocation has a value {@code [key, value]}. */
-  static boolean areIn(ColumnsBuilder columns) {
+  static boolean areAllTuples(ColumnsBuilder columns) {
     boolean keyed = columns.keys.size() != 1 || columns.keys.key(0) != Values.NIL;
     return !keyed
         && IntStream.range(0, columns.size).allMatch(operation -> isTuple(columns, operation));
@@ -78,7 +78,7 @@ public final class IndependentTuples {
    */
   private static boolean isTuple(ColumnsBuilder columns, int operation) {
     Values values = columns.values;
-    int argument = nested(columns, operation, columns.argument[operation]);
+    int argument = withNestedCas(columns, operation, columns.argument[operation]);
     int object = values.first(argument);
     if (object == Values.NONE || !isKey(values.get(object))) {
       return false;

@@ -41,11 +41,11 @@ public final class Indices {
     }
   }
 
-  /** The indices from 0 on that pass a test; much faster than a stream. */
-  public static int[] where(int indices, IntPredicate test) {
-    int[] found = new int[indices];
+  /** The indices from 0 up to a bound (exclusive) that pass a test; much faster than a stream. */
+  public static int[] where(int count, IntPredicate test) {
+    int[] found = new int[count];
     int size = 0;
-    for (int index = 0; index < indices; index++) {
+    for (int index = 0; index < count; index++) {
       if (test.test(index)) {
         found[size++] = index;
       }
@@ -54,28 +54,28 @@ public final class Indices {
   }
 
   /** Sorts indices by a key, and in ascending order if keys are equal. */
-  public static int[] sorted(int[] some, IntUnaryOperator key) {
-    long[] keys = new long[some.length];
-    Arrays.setAll(keys, at -> (long) key.applyAsInt(some[at]) << 32 | some[at]);
+  public static int[] sorted(int[] elements, IntUnaryOperator key) {
+    long[] keys = new long[elements.length];
+    Arrays.setAll(keys, at -> (long) key.applyAsInt(elements[at]) << 32 | elements[at]);
     Arrays.sort(keys);
     int[] sorted = new int[keys.length];
     Arrays.setAll(sorted, at -> (int) keys[at]);
     return sorted;
   }
 
-  /** Sorts the indices from 0 on. */
-  public static int[] sorted(int indices, IntUnaryOperator key) {
-    return sorted(where(indices, index -> true), key);
+  /** Sorts the indices from 0 up to a bound (exclusive) by a key. */
+  public static int[] sorted(int count, IntUnaryOperator key) {
+    return sorted(where(count, index -> true), key);
   }
 
   /**
-   * Groups the indices from 0 on, in linear time.
+   * Groups the indices from 0 up to a bound (exclusive), in linear time.
    *
-   * @param groupOf negative for an index that is left out
+   * @param groupOf returns a negative number for an index that is left out
    */
-  public static Groups grouped(int indices, int groups, IntUnaryOperator groupOf) {
+  public static Groups grouped(int count, int groups, IntUnaryOperator groupOf) {
     int[] starts = new int[groups + 1];
-    for (int index = 0; index < indices; index++) {
+    for (int index = 0; index < count; index++) {
       int group = groupOf.applyAsInt(index);
       if (group >= 0) {
         starts[group + 1]++;
@@ -86,7 +86,7 @@ public final class Indices {
     }
     int[] members = new int[starts[groups]];
     int[] next = starts.clone();
-    for (int index = 0; index < indices; index++) {
+    for (int index = 0; index < count; index++) {
       int group = groupOf.applyAsInt(index);
       if (group >= 0) {
         members[next[group]++] = index;

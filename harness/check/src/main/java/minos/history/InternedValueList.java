@@ -6,9 +6,7 @@ import java.util.Objects;
 import java.util.RandomAccess;
 import org.jspecify.annotations.Nullable;
 
-/**
- * A list of values that stores only their numbers in {@link Values}. Its parts share its memory.
- */
+/** A list of values that stores only their numbers in {@link Values}. Sublists share its array. */
 final class InternedValueList extends AbstractList<@Nullable Object> implements RandomAccess {
   private final Values values;
   private final int[] numbers;
@@ -23,8 +21,8 @@ final class InternedValueList extends AbstractList<@Nullable Object> implements 
   }
 
   @Override
-  public @Nullable Object get(int place) {
-    return values.get(numbers[from + Objects.checkIndex(place, size())]);
+  public @Nullable Object get(int index) {
+    return values.get(numbers[from + Objects.checkIndex(index, size())]);
   }
 
   @Override

@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  * memory. A model of the user gets the value itself; built-in ones get its form in JSON.
  */
 public record JavaValue(Object value) {
-  /** Wraps a value, unless it is one of JSON. */
+  /** Wraps a value, unless it is a JSON value. */
   public static @Nullable Object wrap(@Nullable Object value) {
     return isJson(value) ? value : new JavaValue(Objects.requireNonNull(copy(value)));
   }
@@ -49,12 +49,12 @@ public record JavaValue(Object value) {
       case Record kept -> kept;
       case Enum<?> kept -> kept;
       case byte[] bytes -> bytes.clone();
-      case List<?> list -> each(list, JavaValue::copy);
+      case List<?> list -> mapEach(list, JavaValue::copy);
       case Set<?> set ->
-          Collections.unmodifiableSet(new LinkedHashSet<>(each(set, JavaValue::copy)));
+          Collections.unmodifiableSet(new LinkedHashSet<>(mapEach(set, JavaValue::copy)));
       case Map<?, ?> map -> {
         Map<@Nullable Object, @Nullable Object> copy = new LinkedHashMap<>();
-        map.forEach((key, held) -> copy.put(copy(key), copy(held)));
+        map.forEach((key, element) -> copy.put(copy(key), copy(element)));
         yield Collections.unmodifiableMap(copy);
       }
       case null, default -> JsonValueNormalizer.canonical(value);
@@ -80,21 +80,21 @@ public record JavaValue(Object value) {
       }
       case Enum<?> constant -> constant.getDeclaringClass().getName() + "." + constant.name();
       case byte[] bytes -> "0x" + HexFormat.of().formatHex(bytes);
-      case List<?> list -> each(list, JavaValue::toJson);
+      case List<?> list -> mapEach(list, JavaValue::toJson);
       case Set<?> set ->
-          each(set, JavaValue::toJson).stream()
+          mapEach(set, JavaValue::toJson).stream()
               .sorted(Comparator.comparing(String::valueOf))
               .toList();
       case Map<?, ?> map -> {
         Map<String, @Nullable Object> json = new TreeMap<>();
-        map.forEach((key, held) -> json.put(String.valueOf(toJson(key)), toJson(held)));
+        map.forEach((key, element) -> json.put(String.valueOf(toJson(key)), toJson(element)));
         yield json;
       }
       case null, default -> JsonValueNormalizer.canonical(value);
     };
   }
 
-  private static List<@Nullable Object> each(
+  private static List<@Nullable Object> mapEach(
       Collection<?> values, Function<@Nullable Object, @Nullable Object> change) {
     List<@Nullable Object> changed = new ArrayList<>();
     values.forEach(value -> changed.add(change.apply(value)));
@@ -109,7 +109,7 @@ public record JavaValue(Object value) {
     try {
       return plain.contains("[B@") ? String.valueOf(toJson(value)) : plain;
     } catch (IllegalArgumentException e) {
-      return plain; // It has parts of other types, too.
+      return plain; // It also contains unsupported types.
     }
   }
 

@@ -17,6 +17,8 @@ public final class JsonValueNormalizer {
   private JsonValueNormalizer() {}
 
   /**
+   * Returns the canonical form of a value.
+   *
    * @throws IllegalArgumentException if JSON has no such value
    */
   public static @Nullable Object canonical(@Nullable Object value) {
@@ -52,7 +54,7 @@ public final class JsonValueNormalizer {
     return Collections.unmodifiableList(copy);
   }
 
-  @SuppressWarnings("NullAway") // JSON has null as a value; the port says Object
+  @SuppressWarnings("NullAway") // JSON allows null values, unlike Object
   private static Map<String, Object> canonicalMap(Map<?, ?> map) {
     Map<String, Object> copy = new TreeMap<>();
     map.forEach((key, value) -> {

@@ -56,7 +56,9 @@ public record Op(
   }
 
   /**
-   * @throws IllegalArgumentException if a value is no JSON value, or if the process is less than
+   * Normalizes the key, the value and the extra fields.
+   *
+   * @throws IllegalArgumentException if a value is not a JSON value, or if the process is less than
    *     {@link #NEMESIS}
    */
   public Op {

@@ -23,7 +23,7 @@ public final class RecordFields {
 
   private RecordFields() {}
 
-  /** By name; empty if the record's module is not open. */
+  /** Returns the components by name; empty if the record's module is not open. */
   public static Optional<Map<String, @Nullable Object>> of(Record value) {
     Map<String, @Nullable Object> fields = new LinkedHashMap<>();
     try {

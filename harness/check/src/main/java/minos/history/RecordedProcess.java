@@ -1,11 +1,11 @@
 package minos.history;
 
 /**
- * The process that a recorder named. It differs from that of an op if a client went on while its
- * earlier operation was open, since a process has one operation at a time.
+ * The process number as it was recorded. An op has a different number if its client continued while
+ * an earlier operation was open, since a process has one operation at a time.
  */
 public final class RecordedProcess {
-  /** The further field of such an invocation. */
+  /** The extra field in which such an invocation keeps the recorded number. */
   public static final String FIELD = "recorded-process";
 
   private RecordedProcess() {}

@@ -34,8 +34,8 @@ public final class Values {
   private byte[] forms = new byte[CAPACITY_MIN];
 
   /**
-   * For each value, the whole number itself, the numbers of the pair's elements, the numbers of a
-   * list without its last element and of that element, or an index into {@code others}.
+   * For each value, by its form: the integer itself; the numbers of a pair's elements; the numbers
+   * of a list's prefix and last element; or an index into {@code others}.
    */
   private long[] contents = new long[CAPACITY_MIN];
 
@@ -44,9 +44,9 @@ public final class Values {
   private int[] table = new int[2 * CAPACITY_MIN];
 
   /**
-   * Some of the values that were used last, by their hash. Since reads repeat what was written
-   * shortly before, most values are found here, in the processor's cache, and not in the table. It
-   * grows with the table, since there may be a small one of these for each object.
+   * A small cache of recently used values, by hash. Reads repeat what was written shortly before,
+   * so most lookups hit this array, which fits in the CPU cache. It grows with the table, since
+   * there may be a small instance for each object.
    */
   private int[] recent = new int[CAPACITY_MIN];
 
@@ -130,7 +130,7 @@ public final class Values {
       if (forms[value] == PAIR) {
         lengths[value] = 2;
       } else if (forms[value] == LIST && contents[value] != EMPTY) {
-        lengths[value] = lengths[(int) (contents[value] >>> 32)] + 1; // has a lower number
+        lengths[value] = lengths[(int) (contents[value] >>> 32)] + 1; // already computed
       }
     }
     return lengths;
@@ -205,7 +205,7 @@ public final class Values {
   public int find(@Nullable Object value) {
     return switch (value) {
       case null -> NIL;
-      case Long number -> found(NUMBER, number);
+      case Long number -> lookup(NUMBER, number);
       case List<?> list -> findList(list);
       default -> otherNumbers.getOrDefault(value, NONE);
     };
@@ -222,19 +222,19 @@ public final class Values {
       }
     }
     if (elements.length < 2) {
-      int empty = found(LIST, EMPTY);
+      int empty = lookup(LIST, EMPTY);
       return empty == NONE || elements.length == 0
           ? empty
-          : found(LIST, ((long) empty << 32) | elements[0]);
+          : lookup(LIST, ((long) empty << 32) | elements[0]);
     }
-    int found = found(PAIR, ((long) elements[0] << 32) | elements[1]);
+    int found = lookup(PAIR, ((long) elements[0] << 32) | elements[1]);
     for (int at = 2; at < elements.length && found != NONE; at++) {
-      found = found(LIST, ((long) found << 32) | elements[at]);
+      found = lookup(LIST, ((long) found << 32) | elements[at]);
     }
     return found;
   }
 
-  private int found(byte form, long content) {
+  private int lookup(byte form, long content) {
     int value = table[slot(form, content)];
     return value == NIL ? NONE : value;
   }
@@ -254,13 +254,13 @@ public final class Values {
     int place = DenseNumbering.hash(content + form) & (recent.length - 1);
     int known = recent[place];
     if (contents[known] != content || forms[known] != form) {
-      known = ofAny(form, content);
+      known = internUncached(form, content);
       recent[place] = known;
     }
     return known;
   }
 
-  private int ofAny(byte form, long content) {
+  private int internUncached(byte form, long content) {
     int slot = slot(form, content);
     if (table[slot] != NIL) {
       return table[slot];
@@ -276,9 +276,9 @@ public final class Values {
 
   private int append(byte form, long content) {
     if (size == forms.length) {
-      int longer = size + (size >> 1);
-      forms = Arrays.copyOf(forms, longer);
-      contents = Arrays.copyOf(contents, longer);
+      int capacity = size + (size >> 1);
+      forms = Arrays.copyOf(forms, capacity);
+      contents = Arrays.copyOf(contents, capacity);
     }
     forms[size] = form;
     contents[size] = content;

@@ -14,14 +14,14 @@ import org.jspecify.annotations.Nullable;
  */
 public final class WellFormednessCheck {
   private final Map<Integer, Op> open = new HashMap<>();
-  private final Set<Integer> gone = new HashSet<>();
+  private final Set<Integer> crashed = new HashSet<>();
   private @Nullable Op last;
 
   /** Returns what is wrong with the next op and what to do; empty if it follows the rules. */
   public Optional<String> objection(Op op) {
     Optional<String> objection = outOfOrder(op);
     if (objection.isEmpty() && !op.isByNemesis()) {
-      objection = op.type() == Op.Type.INVOKE ? invoked(op) : completed(op);
+      objection = op.type() == Op.Type.INVOKE ? checkInvocation(op) : checkCompletion(op);
     }
     last = op;
     return objection;
@@ -42,8 +42,8 @@ public final class WellFormednessCheck {
     return Optional.empty();
   }
 
-  private Optional<String> invoked(Op op) {
-    if (gone.contains(op.process())) {
+  private Optional<String> checkInvocation(Op op) {
+    if (crashed.contains(op.process())) {
       return Optional.of(
           "process %d invokes %s after its info; use a new process number"
               .formatted(op.process(), op.f()));
@@ -56,7 +56,7 @@ public final class WellFormednessCheck {
                 .formatted(op.process(), op.f(), before.f(), before.index()));
   }
 
-  private Optional<String> completed(Op op) {
+  private Optional<String> checkCompletion(Op op) {
     Op invocation = open.remove(op.process());
     if (invocation == null) {
       return Optional.of(
@@ -74,7 +74,7 @@ public final class WellFormednessCheck {
               .formatted(op.process(), op.f(), op.key(), invocation.key(), invocation.index()));
     }
     if (op.type() == Op.Type.INFO) {
-      gone.add(op.process());
+      crashed.add(op.process());
     }
     return Optional.empty();
   }

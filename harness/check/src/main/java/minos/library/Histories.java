@@ -32,8 +32,8 @@ public final class Histories {
   private Histories() {}
 
   /**
-   * The history of these calls, which may be in any order. Calls of different clients that touch in
-   * time are concurrent.
+   * Builds a history from calls in any order. Calls of different clients are concurrent if one ends
+   * exactly when the other starts.
    *
    * @throws IllegalArgumentException if a call ends before it begins, or a value has a type that
    *     {@link TimedCall} does not list
@@ -43,15 +43,16 @@ public final class Histories {
     history.keepProcesses();
     for (TimedCall timed : calls) {
       Call call = timed.call();
-      Exchange said =
+      Exchange exchange =
           new Exchange(
               call.f(),
               JavaValue.wrap(call.argument()),
               JavaValue.wrap(call.result()),
               call.known() ? Op.Type.OK : Op.Type.INFO);
-      history.add(timed.client(), JavaValue.toJson(timed.key()), said, timed.start(), timed.end());
+      history.add(
+          timed.client(), JavaValue.toJson(timed.key()), exchange, timed.start(), timed.end());
     }
-    return history.columns().builder().columns().history();
+    return history.build().builder().columns().history();
   }
 
   /**
@@ -61,13 +62,16 @@ public final class Histories {
    * @throws IOException also if the file is malformed; the message names the line
    */
   public static History read(Path path, Consumer<String> warnings) throws IOException {
-    return read(path, FieldNames.USUAL, warnings);
+    return read(path, FieldNames.DEFAULT, warnings);
   }
 
-  /** The same for a given model. One of your own gets refusals and whole records, as recorded. */
+  /**
+   * Reads a history for a given model. A model of your own receives refusals and whole records as
+   * they were recorded.
+   */
   public static History read(Path path, Model<?> model, Consumer<String> warnings)
       throws IOException {
-    return read(path, FieldNames.USUAL.forOwnModel(!Models.isBuiltIn(model)), warnings);
+    return read(path, FieldNames.DEFAULT.forCustomModel(!Models.isBuiltIn(model)), warnings);
   }
 
   private static History read(Path path, FieldNames names, Consumer<String> warnings)
@@ -84,7 +88,7 @@ public final class Histories {
 
   /** The file with the history, or the folder with a file for each client. */
   static Path fileAt(Path path) throws IOException {
-    return !Files.isDirectory(path) || !FilePerClientFolder.parts(path).isEmpty()
+    return !Files.isDirectory(path) || !FilePerClientFolder.clientFiles(path).isEmpty()
         ? path
         : JepsenRunFolder.history(path)
             .or(() ->
@@ -98,15 +102,15 @@ public final class Histories {
   }
 
   static LoadedHistory load(Path file, FieldNames names) throws IOException {
-    Optional<String> lack = FilePerClientFolder.whyNotAlone(file);
-    if (lack.isPresent()) {
-      throw new IOException(lack.get());
+    Optional<String> problem = FilePerClientFolder.whyNotAlone(file);
+    if (problem.isPresent()) {
+      throw new IOException(problem.get());
     }
     try {
       if (!Files.isDirectory(file)) {
         return HistoryReader.load(file, false, names);
       }
-      try (InputStream parts = FilePerClientFolder.open(FilePerClientFolder.parts(file))) {
+      try (InputStream parts = FilePerClientFolder.open(FilePerClientFolder.clientFiles(file))) {
         return HistoryReader.load(parts, file.toString(), false, names);
       }
     } catch (MalformedHistoryException e) {
@@ -115,15 +119,15 @@ public final class Histories {
   }
 
   /**
-   * A model of the user gets values as they were given, and decides for itself what a result of
-   * false means.
+   * Loads a history from memory. A user's model receives values as they were given, and decides
+   * what a result of false means.
    */
   static LoadedHistory load(History history, boolean isForOwnModel) {
     ColumnsBuilder events = new ColumnsBuilder();
     history.ops().forEach(op -> events.addOrThrow(isForOwnModel ? op : withJsonValue(op)));
     List<String> warnings = new ArrayList<>();
     if (!isForOwnModel) {
-      HistoryPostProcessor.failRefused(events, warnings::add);
+      HistoryPostProcessor.markRefusedAsFailed(events, warnings::add);
     }
     return new LoadedHistory(events.columns(), warnings, 0, MissingEventCounts.NONE, List.of());
   }

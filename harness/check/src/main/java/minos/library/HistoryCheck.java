@@ -39,12 +39,13 @@ public final class HistoryCheck {
 
   private final Verdict verdict;
   private final List<String> warnings;
-  private final Optional<Contradiction> smallest;
+  private final Optional<Contradiction> smallestContradiction;
 
   private HistoryCheck(Columns columns, Verdict verdict, List<String> warnings) {
     this.verdict = verdict;
     this.warnings = warnings;
-    this.smallest = Contradiction.of(verdict).map(RecordedTimes.drawn(columns)::of);
+    this.smallestContradiction =
+        Contradiction.of(verdict).map(RecordedTimes.forCharts(columns)::of);
   }
 
   /** Finds the checkers for a history, the most likely first. */
@@ -52,7 +53,10 @@ public final class HistoryCheck {
     List<ChosenChecker> choose(RecordedHistory history) throws UncheckableHistoryException;
   }
 
-  /** Infers the model. The verdict is unknown if none fits, or if those that fit disagree. */
+  /**
+   * Checks a history with an inferred model. The verdict is unknown if no model fits, or if the
+   * fitting models disagree.
+   */
   public static HistoryCheck of(History history) {
     return of(history, Limits.DEFAULT);
   }
@@ -62,8 +66,8 @@ public final class HistoryCheck {
   }
 
   /**
-   * The same for a file, or for the folder of a run of Jepsen, whose log may name the isolation
-   * level.
+   * Checks a file with an inferred model. Also accepts the folder of a Jepsen run, whose log may
+   * name the isolation level.
    */
   public static HistoryCheck of(Path path) throws IOException {
     return of(path, Limits.DEFAULT);
@@ -71,7 +75,8 @@ public final class HistoryCheck {
 
   public static HistoryCheck of(Path path, Limits limits) throws IOException {
     Path file = Histories.fileAt(path);
-    return run(Histories.load(file, FieldNames.USUAL), inferring(JepsenTest.beside(file)), limits);
+    return run(
+        Histories.load(file, FieldNames.DEFAULT), inferring(JepsenTest.readNextTo(file)), limits);
   }
 
   /**
@@ -88,20 +93,21 @@ public final class HistoryCheck {
     return run(Histories.load(history, false), isolation(level), limits);
   }
 
-  /** The same for a file, which may also be of a format without real time. */
+  /** Checks the transactions in a file, which may have a format without real-time order. */
   public static HistoryCheck ofIsolation(String level, Path path) throws IOException {
     return ofIsolation(level, path, Limits.DEFAULT);
   }
 
   public static HistoryCheck ofIsolation(String level, Path path, Limits limits)
       throws IOException {
-    return run(Histories.load(Histories.fileAt(path), FieldNames.USUAL), isolation(level), limits);
+    return run(
+        Histories.load(Histories.fileAt(path), FieldNames.DEFAULT), isolation(level), limits);
   }
 
   private static Chooser inferring(JepsenTest test) {
     return history -> {
       history.requireValues();
-      return CheckerChoice.byDefault().inferred(history.columns(), test);
+      return CheckerChoice.byDefault().inferCheckers(history.columns(), test);
     };
   }
 
@@ -114,10 +120,10 @@ public final class HistoryCheck {
                         "isolation level",
                         name,
                         Isolation.all().stream().map(Isolation::name).toList())));
-    return history -> asked(new IsolationChecker(level), AssumedModel.TRANSACTIONS);
+    return history -> explicitChoice(new IsolationChecker(level), AssumedModel.TRANSACTIONS);
   }
 
-  static List<ChosenChecker> asked(Checker checker, String model) {
+  static List<ChosenChecker> explicitChoice(Checker checker, String model) {
     return List.of(
         new ChosenChecker(
             checker, new AssumedModel(model, null, AssumedModel.Source.ASKED), checker.name()));
@@ -134,7 +140,7 @@ public final class HistoryCheck {
               choices,
               false,
               it ->
-                  ComposedChecker.guarded(
+                  ComposedChecker.verdictOrUnknown(
                       it.checker().name(), () -> it.checker().check(columns, budget)));
       return new HistoryCheck(
           columns,
@@ -157,14 +163,14 @@ public final class HistoryCheck {
     return warnings;
   }
 
-  /** The few operations that show a violation; empty without one. */
+  /** The few operations that show a violation; empty if there is no violation. */
   public List<Operation> contradiction() {
     return Verdicts.contradiction(verdict);
   }
 
-  /** The contradiction as the text of an SVG file; empty without one. */
+  /** The contradiction as SVG source; empty if there is no contradiction. */
   public Optional<String> picture() {
-    return smallest.map(found -> ContradictionChart.image(found, List.of()));
+    return smallestContradiction.map(found -> ContradictionChart.image(found, List.of()));
   }
 
   /** The validity and its reasons, as for the message of an assertion. */

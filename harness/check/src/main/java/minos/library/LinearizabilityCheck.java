@@ -54,7 +54,7 @@ public final class LinearizabilityCheck {
     if (Models.isBuiltIn(checker.model())) {
       history.requireValues();
     }
-    return HistoryCheck.asked(
+    return HistoryCheck.explicitChoice(
         CheckerChoice.byDefault().fastest(checker, history.columns()), checker.model().name());
   }
 
@@ -69,9 +69,9 @@ public final class LinearizabilityCheck {
   }
 
   /**
-   * An order in which the operations can have taken effect, with those of unknown outcome that it
-   * needs. It is searched for anew, and replayed against the model. Empty unless the history is
-   * valid and the limits suffice.
+   * Returns a linearization: an order in which the operations can have taken effect, including the
+   * operations of unknown outcome that it needs. Runs a new search, and replays the order against
+   * the model. Empty unless the history is valid and the limits suffice.
    */
   public Optional<List<Operation>> order() {
     return verdict().validity() == Validity.VALID

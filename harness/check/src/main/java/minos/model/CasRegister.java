@@ -5,8 +5,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A register with {@code read}, {@code write}, and {@code cas} of {@code [old, new]}. A read that
- * returns null found nil, the value before the first write. A cas that is ok found old and left
- * new; one that failed says nothing, not even that the value differed.
+ * returns null found nil, the value before the first write. A successful cas found old and wrote
+ * new; a failed cas implies nothing, not even that the value differed.
  */
 public final class CasRegister extends OneValue {
   public CasRegister() {
@@ -14,13 +14,17 @@ public final class CasRegister extends OneValue {
   }
 
   /**
-   * @param initial value before the first write; null for nil
+   * Creates a register with an initial value.
+   *
+   * @param initial the value before the first write; null for nil
    */
   public CasRegister(@Nullable Object initial) {
     this(initial, NilReads.ABSENT);
   }
 
   /**
+   * Creates a register with an initial value and a rule for nil reads.
+   *
    * @param nilReads how to interpret a read that returns null
    */
   public CasRegister(@Nullable Object initial, NilReads nilReads) {
@@ -48,7 +52,7 @@ public final class CasRegister extends OneValue {
   }
 
   @Override
-  String deeds() {
+  String operationNames() {
     return "read, write and cas";
   }
 }

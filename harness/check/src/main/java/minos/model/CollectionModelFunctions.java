@@ -25,7 +25,7 @@ final class CollectionModelFunctions {
   }
 
   /** Removes the element at a position; empty if the call cannot have returned it. */
-  static Optional<List<Object>> take(List<Object> elements, int at, Call call) {
+  static Optional<List<Object>> removeAt(List<Object> elements, int at, Call call) {
     if (elements.isEmpty()) {
       return call.known() && call.result() != null ? Optional.empty() : Optional.of(elements);
     }
@@ -38,7 +38,7 @@ final class CollectionModelFunctions {
   }
 
   /** Whether the call certainly found the object empty. */
-  static boolean foundNone(String f, Call call) {
+  static boolean foundEmpty(String f, Call call) {
     return call.f().equals(f) && call.known() && call.result() == null;
   }
 }

@@ -1,6 +1,8 @@
 package minos.model;
 
-/** A model that Minos has made from another one, and which is built in if that one is. */
+/**
+ * A model that Minos derived from another model. It counts as built in if the original is built in.
+ */
 public interface DerivedModel<S> extends Model<S> {
-  Model<?> model();
+  Model<?> baseModel();
 }

@@ -8,8 +8,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A set with {@code add}, {@code remove} and {@code contains} of single elements. Each may return
- * {@code [element, truth]}, where the truth says whether the element was added now, was removed
- * now, or is in the set. Any other result of add and remove matches every state. {@code read}
+ * {@code [element, boolean]}, where the boolean says whether this call added the element, removed
+ * it, or found it in the set. Any other result of add and remove matches every state. {@code read}
  * returns all elements in any order, each once; null matches every state.
  */
 public record Elements() implements Model<Set<Object>> {
@@ -30,26 +30,27 @@ public record Elements() implements Model<Set<Object>> {
       return read(set, call);
     }
     Object element = CollectionModelFunctions.element(this, call);
-    boolean there = set.contains(element);
-    Optional<Boolean> said =
+    boolean isPresent = set.contains(element);
+    Optional<Boolean> reported =
         call.known() ? truth(call.f(), element, call.result()) : Optional.empty();
     return switch (call.f()) {
-      case "add" -> after(said, !there, there ? set : with(set, element));
-      case "remove" -> after(said, there, there ? without(set, element) : set);
-      case "contains" -> after(said, there, set);
+      case "add" -> stateIfConsistent(reported, !isPresent, isPresent ? set : with(set, element));
+      case "remove" ->
+          stateIfConsistent(reported, isPresent, isPresent ? without(set, element) : set);
+      case "contains" -> stateIfConsistent(reported, isPresent, set);
       default -> throw new UnknownOperationException(this, "add, remove, contains and read", call);
     };
   }
 
-  private static Optional<Set<Object>> after(
-      Optional<Boolean> said, boolean truth, Set<Object> after) {
-    return said.isPresent() && said.get() != truth ? Optional.empty() : Optional.of(after);
+  private static Optional<Set<Object>> stateIfConsistent(
+      Optional<Boolean> reported, boolean truth, Set<Object> after) {
+    return reported.isPresent() && reported.get() != truth ? Optional.empty() : Optional.of(after);
   }
 
   /**
-   * Returns the truth value in the result of an operation; empty if it has none.
+   * Returns the boolean in the result of an operation; empty if there is none.
    *
-   * @throws IllegalArgumentException if the operation cannot return that
+   * @throws IllegalArgumentException if the operation cannot return this result
    */
   public static Optional<Boolean> truth(String f, Object element, @Nullable Object result) {
     if (result instanceof List<?> pair

@@ -9,46 +9,53 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** What a single call of {@link EtcdStore} tells about the store, whatever the other calls are. */
+/**
+ * Extracts what a single call of {@link EtcdStore} reveals about the store, independently of other
+ * calls.
+ */
 public final class EtcdCalls {
   private EtcdCalls() {}
 
   /**
    * A key that a call has read.
    *
-   * @param value null if it is not told
-   * @param revision of its last change
-   * @param until a revision up to which it has not changed again
+   * @param value null if the result omits it
+   * @param revision the revision of the key's last change
+   * @param until a revision up to which the key has not changed again
    */
   public record Found(String key, @Nullable Object value, long revision, long until) {}
 
   /** The revision of the store after the call. */
   public static Optional<Long> revision(Call call) {
-    Object told = call.result() instanceof Map<?, ?> result ? result.get("revision") : null;
-    return Optional.ofNullable(told).map(EtcdCalls::number);
+    Object reported = call.result() instanceof Map<?, ?> result ? result.get("revision") : null;
+    return Optional.ofNullable(reported).map(EtcdCalls::number);
   }
 
-  /** Whether the model knows each field of a result, and that of a read says what it has found. */
-  public static boolean tellsAll(Call call) {
+  /**
+   * Whether the model knows every field of the result, and every range result includes a count or
+   * the entries found.
+   */
+  public static boolean isFullyCheckable(Call call) {
     return switch (call.f()) {
-      case "range" -> tellsAll(result(call));
+      case "range" -> isFullyCheckable(result(call));
       case "txn" ->
           Set.of("revision", "succeeded", "results").containsAll(result(call).keySet())
               && list(result(call).get("results")).stream()
-                  .allMatch(told -> !(told instanceof Map<?, ?> range) || tellsAll(range));
+                  .allMatch(reported ->
+                      !(reported instanceof Map<?, ?> range) || isFullyCheckable(range));
       default -> true;
     };
   }
 
-  private static boolean tellsAll(Map<?, ?> range) {
+  private static boolean isFullyCheckable(Map<?, ?> range) {
     return Set.of("revision", "at", "count", "found").containsAll(range.keySet())
         && (range.get("count") != null || range.get("found") != null);
   }
 
   /**
-   * The revision whose keys a call without changes has read; {@code "at"} may stand in its result.
+   * The revision at which a read-only call has read; {@code "at"} may also appear in its result.
    */
-  public static Optional<Long> readAt(Call call) {
+  public static Optional<Long> readRevision(Call call) {
     return Optional.<Object>ofNullable(map(call.argument()).get("at"))
         .or(() -> Optional.ofNullable(result(call).get("at")))
         .map(EtcdCalls::number)
@@ -60,34 +67,34 @@ public final class EtcdCalls {
     return possibleSteps(call, "put")
         .map(step ->
             Map.<String, Object>entry(
-                text(part(step, 1)), Objects.requireNonNullElse(part(step, 2), "")))
+                string(elementAt(step, 1)), Objects.requireNonNullElse(elementAt(step, 2), "")))
         .toList();
   }
 
   /** The keys that a transaction may delete, in either branch. */
   public static List<String> deletes(Call call) {
-    return possibleSteps(call, "delete").map(step -> text(part(step, 1))).toList();
+    return possibleSteps(call, "delete").map(step -> string(elementAt(step, 1))).toList();
   }
 
   private static Stream<List<?>> possibleSteps(Call call, String kind) {
     return Stream.of("then", "else")
         .flatMap(branch -> list(map(call.argument()).get(branch)).stream())
         .<List<?>>map(EtcdCalls::list)
-        .filter(step -> kind.equals(part(step, 0)));
+        .filter(step -> kind.equals(elementAt(step, 0)));
   }
 
-  /** The values that a call has certainly left, by key; null for a key that it has deleted. */
+  /** The values that a call has certainly written, by key; null for a key that it has deleted. */
   public static Map<String, @Nullable Object> changes(Call call) {
     Map<String, @Nullable Object> changes = new TreeMap<>();
-    List<?> steps = steps(call);
+    List<?> steps = executedSteps(call);
     for (int i = 0; i < steps.size(); i++) {
       List<?> step = list(steps.get(i));
-      // A put with a lease, its fourth part, does nothing if the lease has ended.
-      if ("put".equals(part(step, 0)) && step.size() == 3) {
-        changes.put(text(step.get(1)), step.get(2));
-      } else if ("delete".equals(part(step, 0))
-          && Objects.equals(part(list(result(call).get("results")), i), 1L)) {
-        changes.put(text(part(step, 1)), null);
+      // A put with a lease (its fourth element) does nothing if the lease has ended.
+      if ("put".equals(elementAt(step, 0)) && step.size() == 3) {
+        changes.put(string(step.get(1)), step.get(2));
+      } else if ("delete".equals(elementAt(step, 0))
+          && Objects.equals(elementAt(list(result(call).get("results")), i), 1L)) {
+        changes.put(string(elementAt(step, 1)), null);
       }
     }
     return changes;
@@ -97,30 +104,36 @@ public final class EtcdCalls {
    * The keys that a call has read with their revisions, except those that it may have changed
    * itself.
    */
-  public static List<Found> found(Call call) {
+  public static List<Found> observedKeys(Call call) {
     Long revision = revision(call).orElse(null);
     if (revision == null) {
       return List.of();
     }
     if (call.f().equals("range")) {
-      return found(result(call), readAt(call).orElseThrow()).toList();
+      return observedKeys(result(call), readRevision(call).orElseThrow()).toList();
     }
     return list(result(call).get("results")).stream()
-        .flatMap(
-            told -> told instanceof Map<?, ?> range ? found(range, revision - 1) : Stream.empty())
+        .flatMap(reported ->
+            reported instanceof Map<?, ?> range
+                ? observedKeys(range, revision - 1)
+                : Stream.empty())
         .filter(found -> found.revision() < revision)
         .toList();
   }
 
-  private static Stream<Found> found(Map<?, ?> range, long until) {
+  private static Stream<Found> observedKeys(Map<?, ?> range, long until) {
     return list(range.get("found")).stream()
         .map(EtcdCalls::list)
-        .filter(entry -> part(entry, 2) != null)
-        .map(entry -> new Found(text(entry.getFirst()), entry.get(1), number(entry.get(2)), until));
+        .filter(entry -> elementAt(entry, 2) != null)
+        .map(entry ->
+            new Found(string(entry.getFirst()), entry.get(1), number(entry.get(2)), until));
   }
 
-  /** The steps that a transaction has taken; none if its result does not tell. */
-  private static List<?> steps(Call call) {
+  /**
+   * The steps of the branch that a transaction executed; empty if its result does not show which
+   * branch.
+   */
+  private static List<?> executedSteps(Call call) {
     return call.f().equals("txn") && result(call).get("succeeded") instanceof Boolean succeeded
         ? list(map(call.argument()).get(succeeded ? "then" : "else"))
         : List.of();
@@ -145,7 +158,7 @@ public final class EtcdCalls {
     throw unexpected("a list", value);
   }
 
-  static String text(@Nullable Object value) {
+  static String string(@Nullable Object value) {
     if (value instanceof String text) {
       return text;
     }
@@ -164,7 +177,7 @@ public final class EtcdCalls {
   }
 
   /** Returns the element at an index; null if the list is shorter. */
-  static @Nullable Object part(List<?> list, int index) {
+  static @Nullable Object elementAt(List<?> list, int index) {
     return index < list.size() ? list.get(index) : null;
   }
 }

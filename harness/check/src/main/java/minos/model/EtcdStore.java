@@ -1,11 +1,11 @@
 package minos.model;
 
+import static minos.model.EtcdCalls.elementAt;
 import static minos.model.EtcdCalls.list;
 import static minos.model.EtcdCalls.map;
 import static minos.model.EtcdCalls.number;
-import static minos.model.EtcdCalls.part;
 import static minos.model.EtcdCalls.result;
-import static minos.model.EtcdCalls.text;
+import static minos.model.EtcdCalls.string;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -19,8 +19,8 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The whole key-value store of etcd, with revisions, transactions and leases. Its operations are
- * those of etcd's API:
+ * The whole key-value store of etcd, with revisions, transactions and leases. Its operations follow
+ * etcd's API:
  *
  * <ul>
  *   <li>{@code range} of {@code {"key": "x"}} or {@code {"from": "x", "to": "z", "limit": 10}}, and
@@ -32,21 +32,25 @@ import org.jspecify.annotations.Nullable;
  *   <li>{@code grant} and {@code revoke} of a lease, which return the revision.
  * </ul>
  *
- * <p>What a result does not tell, because it is null or missing, is not checked. Of a read at an
- * earlier revision, only the current revision is checked.
+ * <p>Null or missing fields of a result are not checked. For a read at an earlier revision, only
+ * the current revision is checked.
  */
 public final class EtcdStore implements Model<EtcdStore.State> {
 
   /**
-   * @param revision number of changes, from 1
-   * @param entries by key
+   * The state of the store.
+   *
+   * @param revision starts at 1 and counts the changes
+   * @param entries the entry of each key
    */
   public record State(long revision, Map<String, Entry> entries, Set<Long> leases) {}
 
   /**
-   * @param revision of its last change
-   * @param version number of changes since it was created
-   * @param lease that it ends with; 0 for none
+   * The value and metadata of a key.
+   *
+   * @param revision the revision of its last change
+   * @param version the number of changes since it was created
+   * @param lease the lease whose end deletes the key; 0 for none
    */
   public record Entry(Object value, long revision, long version, long lease) {}
 
@@ -66,11 +70,13 @@ public final class EtcdStore implements Model<EtcdStore.State> {
       case "range" -> range(state, call);
       case "txn" -> transaction(state, call);
       case "grant" -> {
-        Set<Long> more = new TreeSet<>(state.leases());
-        more.add(number(call.argument()));
-        yield changed(new State(state.revision(), state.entries(), more), call, call.result());
+        Set<Long> leases = new TreeSet<>(state.leases());
+        leases.add(number(call.argument()));
+        yield stateIfRevisionMatches(
+            new State(state.revision(), state.entries(), leases), call, call.result());
       }
-      case "revoke" -> changed(revoked(state, number(call.argument())), call, call.result());
+      case "revoke" ->
+          stateIfRevisionMatches(revoked(state, number(call.argument())), call, call.result());
       default -> throw new UnknownOperationException(this, "range, txn, grant and revoke", call);
     };
   }
@@ -92,16 +98,17 @@ public final class EtcdStore implements Model<EtcdStore.State> {
   }
 
   /**
-   * Whether a call has this result in this state; that of a read is the one at its {@code "at"}.
+   * Whether the call's result matches this state. For a read, pass the state at its {@code "at"}
+   * revision.
    */
-  public boolean fitsAt(State state, Call call) {
+  public boolean resultMatches(State state, Call call) {
     return call.f().equals("range")
-        ? found(state.entries(), map(call.argument()), result(call))
+        ? rangeMatches(state.entries(), map(call.argument()), result(call))
         : step(state, call).isPresent();
   }
 
   /**
-   * The entries that a read of all keys, which is one of {@code {}}, has returned; empty for other
+   * The entries returned by a read of all keys (a {@code range} of {@code {}}); empty for other
    * calls.
    */
   public static Optional<Map<String, Entry>> allEntries(Call call) {
@@ -110,20 +117,21 @@ public final class EtcdStore implements Model<EtcdStore.State> {
     }
     Map<String, Entry> entries = new TreeMap<>();
     for (Object each : list(result(call).get("found"))) {
-      List<?> told = list(each);
+      List<?> reported = list(each);
       entries.put(
-          text(part(told, 0)),
+          string(elementAt(reported, 0)),
           new Entry(
-              Objects.requireNonNullElse(part(told, 1), ""),
-              number(part(told, 2)),
-              number(part(told, 3)),
+              Objects.requireNonNullElse(elementAt(reported, 1), ""),
+              number(elementAt(reported, 2)),
+              number(elementAt(reported, 3)),
               0));
     }
     return Optional.of(entries);
   }
 
-  private static Optional<State> changed(State after, Call call, @Nullable Object revision) {
-    return !call.known() || isOrUnknown(revision, after.revision())
+  private static Optional<State> stateIfRevisionMatches(
+      State after, Call call, @Nullable Object revision) {
+    return !call.known() || matchesIfReported(revision, after.revision())
         ? Optional.of(after)
         : Optional.empty();
   }
@@ -135,47 +143,48 @@ public final class EtcdStore implements Model<EtcdStore.State> {
     boolean fits =
         !call.known()
             || (at <= state.revision()
-                && isOrUnknown(result.get("revision"), state.revision())
-                && (at < state.revision() || found(state.entries(), range, result)));
+                && matchesIfReported(result.get("revision"), state.revision())
+                && (at < state.revision() || rangeMatches(state.entries(), range, result)));
     return fits ? Optional.of(state) : Optional.empty();
   }
 
   /** Whether a read of the range in these entries would return this result. */
-  private static boolean found(Map<String, Entry> entries, Map<?, ?> range, Map<?, ?> result) {
+  private static boolean rangeMatches(
+      Map<String, Entry> entries, Map<?, ?> range, Map<?, ?> result) {
     Object key = range.get("key");
-    List<Map.Entry<String, Entry>> there = new ArrayList<>();
+    List<Map.Entry<String, Entry>> entriesInRange = new ArrayList<>();
     for (Map.Entry<String, Entry> entry : entries.entrySet()) {
       boolean isInside =
           key == null ? isBetween(entry.getKey(), range) : entry.getKey().equals(key);
       if (isInside) {
-        there.add(entry);
+        entriesInRange.add(entry);
       }
     }
-    if (!isOrUnknown(result.get("count"), there.size())) {
+    if (!matchesIfReported(result.get("count"), entriesInRange.size())) {
       return false;
     }
     if (result.get("found") == null) {
       return true;
     }
-    long limit = range.get("limit") == null ? there.size() : number(range.get("limit"));
+    long limit = range.get("limit") == null ? entriesInRange.size() : number(range.get("limit"));
     List<?> found = list(result.get("found"));
-    return found.size() == Math.min(limit, there.size())
+    return found.size() == Math.min(limit, entriesInRange.size())
         && IntStream.range(0, found.size())
-            .allMatch(i -> isEntry(list(found.get(i)), there.get(i)));
+            .allMatch(i -> entryMatches(list(found.get(i)), entriesInRange.get(i)));
   }
 
   private static boolean isBetween(String key, Map<?, ?> range) {
-    return (range.get("from") == null || key.compareTo(text(range.get("from"))) >= 0)
-        && (range.get("to") == null || key.compareTo(text(range.get("to"))) < 0);
+    return (range.get("from") == null || key.compareTo(string(range.get("from"))) >= 0)
+        && (range.get("to") == null || key.compareTo(string(range.get("to"))) < 0);
   }
 
-  private static boolean isEntry(List<?> told, Map.Entry<String, Entry> actual) {
+  private static boolean entryMatches(List<?> reported, Map.Entry<String, Entry> actual) {
     Entry entry = actual.getValue();
-    Object value = part(told, 1);
-    return actual.getKey().equals(part(told, 0))
+    Object value = elementAt(reported, 1);
+    return actual.getKey().equals(elementAt(reported, 0))
         && (value == null || entry.value().equals(value))
-        && isOrUnknown(part(told, 2), entry.revision())
-        && isOrUnknown(part(told, 3), entry.version());
+        && matchesIfReported(elementAt(reported, 2), entry.revision())
+        && matchesIfReported(elementAt(reported, 3), entry.version());
   }
 
   private static Optional<State> transaction(State state, Call call) {
@@ -183,42 +192,47 @@ public final class EtcdStore implements Model<EtcdStore.State> {
     boolean succeeds =
         list(transaction.get("if")).stream().allMatch(condition -> holds(state, list(condition)));
     Map<?, ?> result = result(call);
-    if (result.get("succeeded") instanceof Boolean told && told != succeeds) {
+    if (result.get("succeeded") instanceof Boolean reported && reported != succeeds) {
       return Optional.empty();
     }
     List<?> steps = list(transaction.get(succeeds ? "then" : "else"));
     List<?> results = list(result.get("results"));
     TreeMap<String, Entry> entries = new TreeMap<>(state.entries());
-    long next = state.revision() + 1;
-    boolean changes = false;
+    long nextRevision = state.revision() + 1;
+    boolean hasChanged = false;
     for (int i = 0; i < steps.size(); i++) {
       List<?> step = list(steps.get(i));
-      Object told = part(results, i);
+      Object reported = elementAt(results, i);
       switch (String.valueOf(step.getFirst())) {
         case "put" -> {
           long lease = step.size() < 4 ? 0 : number(step.get(3));
           if (lease == 0 || state.leases().contains(lease)) {
-            put(entries, text(step.get(1)), Objects.requireNonNull(step.get(2)), next, lease);
-            changes = true;
+            put(
+                entries,
+                string(step.get(1)),
+                Objects.requireNonNull(step.get(2)),
+                nextRevision,
+                lease);
+            hasChanged = true;
           }
         }
         case "delete" -> {
-          boolean wasThere = entries.remove(text(step.get(1))) != null;
-          changes |= wasThere;
-          if (!isOrUnknown(told, wasThere ? 1 : 0)) {
+          boolean wasThere = entries.remove(string(step.get(1))) != null;
+          hasChanged |= wasThere;
+          if (!matchesIfReported(reported, wasThere ? 1 : 0)) {
             return Optional.empty();
           }
         }
         case "range" -> {
-          if (told != null && !found(entries, map(step.get(1)), map(told))) {
+          if (reported != null && !rangeMatches(entries, map(step.get(1)), map(reported))) {
             return Optional.empty();
           }
         }
         default -> throw new IllegalArgumentException("unknown step of a txn: " + step);
       }
     }
-    State after = changes ? new State(next, entries, state.leases()) : state;
-    return changed(after, call, result.get("revision"));
+    State after = hasChanged ? new State(nextRevision, entries, state.leases()) : state;
+    return stateIfRevisionMatches(after, call, result.get("revision"));
   }
 
   private static void put(
@@ -231,9 +245,9 @@ public final class EtcdStore implements Model<EtcdStore.State> {
    * Whether a condition such as {@code ["x", "revision", 3]} holds; keys that are missing have 0.
    */
   private static boolean holds(State state, List<?> condition) {
-    Entry entry = state.entries().get(text(condition.get(0)));
+    Entry entry = state.entries().get(string(condition.get(0)));
     long actual =
-        switch (text(condition.get(1))) {
+        switch (string(condition.get(1))) {
           case "revision" -> entry == null ? 0 : entry.revision();
           case "version" -> entry == null ? 0 : entry.version();
           default -> throw new IllegalArgumentException("unknown condition: " + condition);
@@ -247,13 +261,13 @@ public final class EtcdStore implements Model<EtcdStore.State> {
       return state;
     }
     TreeMap<String, Entry> entries = new TreeMap<>(state.entries());
-    boolean changes = entries.values().removeIf(entry -> entry.lease() == lease);
+    boolean hasChanged = entries.values().removeIf(entry -> entry.lease() == lease);
     Set<Long> leases = new TreeSet<>(state.leases());
     leases.remove(lease);
-    return new State(state.revision() + (changes ? 1 : 0), entries, leases);
+    return new State(state.revision() + (hasChanged ? 1 : 0), entries, leases);
   }
 
-  private static boolean isOrUnknown(@Nullable Object told, long actual) {
-    return told == null || number(told) == actual;
+  private static boolean matchesIfReported(@Nullable Object reported, long actual) {
+    return reported == null || number(reported) == actual;
   }
 }

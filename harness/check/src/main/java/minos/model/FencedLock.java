@@ -11,6 +11,8 @@ import java.util.Optional;
 public record FencedLock() implements Model<FencedLock.State> {
 
   /**
+   * The state of the lock.
+   *
    * @param held whether the lock is held
    * @param known whether it is held with the token {@code last}
    * @param last the greatest token so far

@@ -24,14 +24,14 @@ public record FifoQueue() implements Model<List<Object>> {
   public Optional<List<Object>> step(List<Object> queue, Call call) {
     return switch (call.f()) {
       case "enqueue" -> CollectionModelFunctions.append(this, queue, call);
-      case "dequeue" -> CollectionModelFunctions.take(queue, 0, call);
+      case "dequeue" -> CollectionModelFunctions.removeAt(queue, 0, call);
       default -> throw new UnknownOperationException(this, "enqueue and dequeue", call);
     };
   }
 
   @Override
   public boolean onlyReads(Call call) {
-    return CollectionModelFunctions.foundNone("dequeue", call);
+    return CollectionModelFunctions.foundEmpty("dequeue", call);
   }
 
   @Override

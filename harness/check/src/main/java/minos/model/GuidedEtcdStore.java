@@ -23,47 +23,56 @@ import org.jspecify.annotations.Nullable;
 public final class GuidedEtcdStore implements DerivedModel<EtcdStore.State> {
   private final EtcdStore store = new EtcdStore();
 
-  /** The revisions that acknowledged calls have made. */
-  private final Set<Long> taken = new HashSet<>();
+  /** The revisions that acknowledged calls have created. */
+  private final Set<Long> acknowledgedRevisions = new HashSet<>();
 
-  private final Map<Long, List<EtcdCalls.Found>> foundByRevision = new HashMap<>();
-
-  /** For each key and each change of it that was read, until when it was the last one. */
-  private final Map<String, NavigableMap<Long, Long>> unchanged = new HashMap<>();
-
-  /** The revisions at which each key and value was found. */
-  private final Map<Map.Entry<String, Object>, Long> foundAt = new HashMap<>();
-
-  private final Map<Map.Entry<String, Object>, Integer> writers = new HashMap<>();
+  private final Map<Long, List<EtcdCalls.Found>> observedByRevision = new HashMap<>();
 
   /**
-   * @param calls all of the history that may have taken effect
+   * For each key, maps the revision of each observed change to the latest revision at which the key
+   * was seen unchanged.
+   */
+  private final Map<String, NavigableMap<Long, Long>> unchangedUntil = new HashMap<>();
+
+  /** The revisions at which each key and value was found. */
+  private final Map<Map.Entry<String, Object>, Long> observedPutRevisions = new HashMap<>();
+
+  private final Map<Map.Entry<String, Object>, Integer> putCounts = new HashMap<>();
+
+  /**
+   * Creates the model for one history.
+   *
+   * @param calls all calls of the history that may have taken effect
    */
   public GuidedEtcdStore(List<Call> calls) {
     for (Call call : calls) {
       if (call.f().equals("txn")) {
-        EtcdCalls.puts(call).forEach(put -> writers.merge(put, 1, Integer::sum));
+        EtcdCalls.puts(call).forEach(put -> putCounts.merge(put, 1, Integer::sum));
       }
       if (!EtcdCalls.changes(call).isEmpty()) {
-        EtcdCalls.revision(call).ifPresent(taken::add);
+        EtcdCalls.revision(call).ifPresent(acknowledgedRevisions::add);
       }
-      // The model does not check what reads of earlier revisions find, so they must not guide it.
+      // The model does not check the results of reads at earlier revisions, so these results must
+      // not guide the search.
       if (call.f().equals("txn")
           || (call.f().equals("range")
-              && EtcdCalls.readAt(call).equals(EtcdCalls.revision(call)))) {
-        EtcdCalls.found(call).forEach(this::learn);
+              && EtcdCalls.readRevision(call).equals(EtcdCalls.revision(call)))) {
+        EtcdCalls.observedKeys(call).forEach(this::recordObservation);
       }
     }
   }
 
-  private void learn(EtcdCalls.Found found) {
-    NavigableMap<Long, Long> ofKey = unchanged.computeIfAbsent(found.key(), any -> new TreeMap<>());
-    if (!ofKey.containsKey(found.revision())) {
-      foundByRevision.computeIfAbsent(found.revision(), any -> new ArrayList<>()).add(found);
+  private void recordObservation(EtcdCalls.Found observed) {
+    NavigableMap<Long, Long> unchangedRanges =
+        unchangedUntil.computeIfAbsent(observed.key(), any -> new TreeMap<>());
+    if (!unchangedRanges.containsKey(observed.revision())) {
+      observedByRevision
+          .computeIfAbsent(observed.revision(), any -> new ArrayList<>())
+          .add(observed);
     }
-    ofKey.merge(found.revision(), found.until(), Math::max);
-    if (found.value() != null) {
-      foundAt.put(Map.entry(found.key(), found.value()), found.revision());
+    unchangedRanges.merge(observed.revision(), observed.until(), Math::max);
+    if (observed.value() != null) {
+      observedPutRevisions.put(Map.entry(observed.key(), observed.value()), observed.revision());
     }
   }
 
@@ -79,31 +88,31 @@ public final class GuidedEtcdStore implements DerivedModel<EtcdStore.State> {
 
   private boolean isPossible(EtcdStore.State before, EtcdStore.State after) {
     long revision = after.revision();
-    return !taken.contains(revision)
-        && foundByRevision.getOrDefault(revision, List.of()).stream()
-            .allMatch(found -> isLeft(found, after))
+    return !acknowledgedRevisions.contains(revision)
+        && observedByRevision.getOrDefault(revision, List.of()).stream()
+            .allMatch(observed -> isPresentIn(observed, after))
         && Stream.concat(before.entries().keySet().stream(), after.entries().keySet().stream())
             .filter(key -> !Objects.equals(before.entries().get(key), after.entries().get(key)))
             .allMatch(key -> mayChange(key, after.entries().get(key), revision));
   }
 
-  private static boolean isLeft(EtcdCalls.Found found, EtcdStore.State state) {
-    EtcdStore.Entry entry = state.entries().get(found.key());
+  private static boolean isPresentIn(EtcdCalls.Found observed, EtcdStore.State state) {
+    EtcdStore.Entry entry = state.entries().get(observed.key());
     return entry != null
-        && entry.revision() == found.revision()
-        && (found.value() == null || entry.value().equals(found.value()));
+        && entry.revision() == observed.revision()
+        && (observed.value() == null || entry.value().equals(observed.value()));
   }
 
-  private boolean mayChange(String key, EtcdStore.@Nullable Entry to, long revision) {
+  private boolean mayChange(String key, EtcdStore.@Nullable Entry newEntry, long revision) {
     Map.Entry<Long, Long> earlier =
-        unchanged.getOrDefault(key, Collections.emptyNavigableMap()).lowerEntry(revision);
+        unchangedUntil.getOrDefault(key, Collections.emptyNavigableMap()).lowerEntry(revision);
     if (earlier != null && earlier.getValue() >= revision) {
       return false;
     }
-    Map.Entry<String, Object> put = to == null ? null : Map.entry(key, to.value());
+    Map.Entry<String, Object> put = newEntry == null ? null : Map.entry(key, newEntry.value());
     return put == null
-        || writers.getOrDefault(put, 0) > 1
-        || foundAt.getOrDefault(put, revision) == revision;
+        || putCounts.getOrDefault(put, 0) > 1
+        || observedPutRevisions.getOrDefault(put, revision) == revision;
   }
 
   @Override
@@ -127,7 +136,7 @@ public final class GuidedEtcdStore implements DerivedModel<EtcdStore.State> {
   }
 
   @Override
-  public Model<?> model() {
+  public Model<?> baseModel() {
     return new EtcdStore();
   }
 }

@@ -16,13 +16,17 @@ public final class KeyValue extends OneValue {
   }
 
   /**
-   * @param initial value before the first write; null for nil
+   * Creates the model with an initial value.
+   *
+   * @param initial the value before the first write; null for nil
    */
   public KeyValue(@Nullable Object initial) {
     this(initial, NilReads.ABSENT);
   }
 
   /**
+   * Creates the model with an initial value and a rule for nil reads.
+   *
    * @param nilReads how to interpret a read that returns null
    */
   public KeyValue(@Nullable Object initial, NilReads nilReads) {
@@ -52,7 +56,7 @@ public final class KeyValue extends OneValue {
   }
 
   @Override
-  String deeds() {
+  String operationNames() {
     return "get, put, cas, delete and append";
   }
 }

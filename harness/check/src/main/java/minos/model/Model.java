@@ -38,7 +38,10 @@ public interface Model<S> {
     };
   }
 
-  /** The same with steps that may give several states, or the reason why a call is impossible. */
+  /**
+   * Creates a model whose step function may return several states, or the reason why a call is
+   * impossible.
+   */
   static <S> Model<Set<S>> ofNext(
       String name, Supplier<S> initial, BiFunction<S, Call, Next<S>> step) {
     return new NondeterministicModel<S>() {
@@ -74,7 +77,9 @@ public interface Model<S> {
    */
   Optional<S> step(S state, Call call);
 
-  /** Why {@link #step} gives nothing; the explanation of a violation quotes it. */
+  /**
+   * Returns why {@link #step} rejects the call; the explanation of a violation quotes this reason.
+   */
   default Optional<String> whyImpossible(S state, Call call) {
     return Optional.empty();
   }

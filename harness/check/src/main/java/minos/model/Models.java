@@ -26,9 +26,9 @@ public final class Models {
 
   /**
    * Finds the model with this name, and gives it an initial value and an interpretation of nil.
-   * Objects that hold no single values take neither.
+   * Models that do not hold single values ignore both.
    *
-   * @param initial value before the first write; null for nil
+   * @param initial the value before the first write; null for nil
    * @param nilReads how to interpret a read that returns null
    */
   public static Optional<Model<?>> named(String name, @Nullable Object initial, NilReads nilReads) {
@@ -37,68 +37,73 @@ public final class Models {
 
   public static boolean isBuiltIn(Model<?> model) {
     return model instanceof DerivedModel<?> derived
-        ? isBuiltIn(derived.model())
+        ? isBuiltIn(derived.baseModel())
         : BUILT_IN.contains(model.getClass());
   }
 
   /** A description of each model, by its name. */
   public static Map<String, String> summaries() {
     Map<String, String> summaries = new LinkedHashMap<>();
-    described(null, NilReads.ABSENT)
+    allWithSummaries(null, NilReads.ABSENT)
         .forEach(each -> summaries.put(each.model().name(), each.summary()));
     return summaries;
   }
 
   private static List<Model<?>> all(@Nullable Object initial, NilReads nilReads) {
-    return described(initial, nilReads).stream().<Model<?>>map(Described::model).toList();
+    return allWithSummaries(initial, nilReads).stream()
+        .<Model<?>>map(ModelWithSummary::model)
+        .toList();
   }
 
-  private static List<Described> described(@Nullable Object initial, NilReads nilReads) {
+  private static List<ModelWithSummary> allWithSummaries(
+      @Nullable Object initial, NilReads nilReads) {
     return List.of(
-        new Described(
+        new ModelWithSummary(
             new Register(initial, nilReads), "a register with read and write, initially nil"),
-        new Described(
+        new ModelWithSummary(
             new CasRegister(initial, nilReads),
             "a register with cas, which replaces the value if it is the expected one"),
-        new Described(
+        new ModelWithSummary(
             new KeyValue(initial, nilReads),
             "the value of one key with get, put, cas, delete and append"),
-        new Described(
+        new ModelWithSummary(
             new MultiRegister(initial, nilReads),
             "several registers that transactions read and write together"),
-        new Described(
+        new ModelWithSummary(
             new VersionedRegister(),
             "a register whose values have versions: [version, value], as in Jepsen's tests of"
                 + " etcd"),
-        new Described(
+        new ModelWithSummary(
             new VersionedKeyValue(),
             "a key whose put takes effect only at the version that it names, as in MIT 6.5840"),
-        new Described(
+        new ModelWithSummary(
             new OldValueStore(OneValue.Deed.WRITE, initial),
             "a key-value whose put returns the value that it replaced"),
-        new Described(
+        new ModelWithSummary(
             new OldValueStore(OneValue.Deed.APPEND, initial),
             "a key-value whose append returns the text before it"),
-        new Described(new Mutex(), "a lock with acquire and release; any process may release it"),
-        new Described(
+        new ModelWithSummary(
+            new Mutex(), "a lock with acquire and release; any process may release it"),
+        new ModelWithSummary(
             new FencedLock(), "a lock with fencing tokens: each acquire returns a greater number"),
-        new Described(
+        new ModelWithSummary(
             initial instanceof Long count ? new Counter(count) : new Counter(),
             "a counter with add, increment, decrement and read"),
-        new Described(
+        new ModelWithSummary(
             new AddAndGetCounter(initial instanceof Long count ? count : 0L),
             "a counter whose add, increment and decrement return the new count"),
-        new Described(new GrowOnlySet(), "a set with add, and read of all elements"),
-        new Described(
+        new ModelWithSummary(new GrowOnlySet(), "a set with add, and read of all elements"),
+        new ModelWithSummary(
             new Elements(), "a set with add, remove and contains, and read of all elements"),
-        new Described(
+        new ModelWithSummary(
             new EtcdStore(),
             "the whole store of etcd with revisions, transactions and leases, as its robustness"
                 + " tests record it"),
-        new Described(new ListAppend(), "a list with append, and read of all values"),
-        new Described(new FifoQueue(), "a queue that dequeues the oldest value first"),
-        new Described(new PriorityQueue(), "a queue that dequeues the smallest number first"),
-        new Described(new Stack(), "a stack with push and pop, the newest value first"));
+        new ModelWithSummary(new ListAppend(), "a list with append, and read of all values"),
+        new ModelWithSummary(new FifoQueue(), "a queue that dequeues the oldest value first"),
+        new ModelWithSummary(
+            new PriorityQueue(), "a queue that dequeues the smallest number first"),
+        new ModelWithSummary(new Stack(), "a stack with push and pop, the newest value first"));
   }
 
   /** Whether objects of this model can have this initial value. */
@@ -118,5 +123,5 @@ public final class Models {
     return all().stream().map(Model::name).collect(Collectors.joining(", "));
   }
 
-  private record Described(Model<?> model, String summary) {}
+  private record ModelWithSummary(Model<?> model, String summary) {}
 }

@@ -23,6 +23,8 @@ public final class MultiRegister implements Model<Map<String, Object>> {
   }
 
   /**
+   * Creates registers with initial values.
+   *
    * @param initial the initial value of each register; null for nil; or a map of values by register
    *     name
    */
@@ -31,7 +33,7 @@ public final class MultiRegister implements Model<Map<String, Object>> {
     this.nilReads = nilReads;
   }
 
-  /** As given to the constructor. */
+  /** Returns the initial value that was passed to the constructor. */
   public @Nullable Object initialValue() {
     return initial.orElse(null);
   }
@@ -63,14 +65,15 @@ public final class MultiRegister implements Model<Map<String, Object>> {
   public Optional<Map<String, Object>> step(Map<String, Object> state, Call call) {
     Map<String, Object> after = new TreeMap<>(state);
     for (Step step : steps(call)) {
-      Object first = atFirst(initial.orElse(null), step.register());
-      Object now = after.containsKey(step.register()) ? after.get(step.register()) : first;
+      Object startValue = atFirst(initial.orElse(null), step.register());
+      Object currentValue =
+          after.containsKey(step.register()) ? after.get(step.register()) : startValue;
       if (!step.reads()) {
         after.put(step.register(), step.value());
-        if (Objects.equals(step.value(), first)) {
+        if (Objects.equals(step.value(), startValue)) {
           after.remove(step.register());
         }
-      } else if (says(step, call) && !Objects.equals(step.value(), now)) {
+      } else if (constrainsState(step, call) && !Objects.equals(step.value(), currentValue)) {
         return Optional.empty();
       }
     }
@@ -82,7 +85,7 @@ public final class MultiRegister implements Model<Map<String, Object>> {
     return initial instanceof Map<?, ?> byName ? byName.get(register) : initial;
   }
 
-  private boolean says(Step step, Call call) {
+  private boolean constrainsState(Step step, Call call) {
     return call.known() && (step.value() != null || nilReads == NilReads.ABSENT);
   }
 
@@ -92,25 +95,25 @@ public final class MultiRegister implements Model<Map<String, Object>> {
   }
 
   private static List<Step> steps(Call call) {
-    if (!((call.known() ? call.result() : call.argument()) instanceof List<?> said)) {
+    if (!((call.known() ? call.result() : call.argument()) instanceof List<?> recorded)) {
       throw new IllegalArgumentException(
           "multi-register takes transactions (lists of reads and writes), not " + call.f());
     }
-    List<Step> steps = new ArrayList<>(said.size());
-    for (Object one : said) {
+    List<Step> steps = new ArrayList<>(recorded.size());
+    for (Object recordedStep : recorded) {
       // A read whose result is unknown may be ["r", name].
       if (call.known()
-          || !(one instanceof List<?> parts
+          || !(recordedStep instanceof List<?> parts
               && parts.size() == 2
               && String.valueOf(parts.getFirst()).matches("r|read"))) {
-        steps.add(step(one));
+        steps.add(step(recordedStep));
       }
     }
     return steps;
   }
 
-  private static Step step(@Nullable Object said) {
-    if (said instanceof List<?> parts && parts.size() == 3) {
+  private static Step step(@Nullable Object recorded) {
+    if (recorded instanceof List<?> parts && parts.size() == 3) {
       String register = String.valueOf(parts.get(1));
       String verb = String.valueOf(parts.get(0));
       if (verb.equals("read") || verb.equals("r")) {
@@ -121,7 +124,7 @@ public final class MultiRegister implements Model<Map<String, Object>> {
       }
     }
     throw new IllegalArgumentException(
-        "a txn has [read, name, value] and [write, name, value], not " + said);
+        "a txn has [read, name, value] and [write, name, value], not " + recorded);
   }
 
   @Override

@@ -6,10 +6,10 @@ import java.util.LinkedHashSet;
 import java.util.Set;
 
 /**
- * What a step of a model gives: the states that a call may leave, or why it is impossible.
+ * The result of a model's step: the possible states after a call, or why the call is impossible.
  *
  * @param states empty if the call cannot have its result
- * @param reason for that, which the explanation of a violation quotes; may be empty
+ * @param reason why the call is impossible, quoted in the explanation of a violation; may be empty
  */
 public record Next<S>(Set<S> states, String reason) {
   public static <S> Next<S> state(S state) {
@@ -17,8 +17,8 @@ public record Next<S>(Set<S> states, String reason) {
   }
 
   /**
-   * For an object that has a choice which the result does not show, such as whether a lease has
-   * expired.
+   * Allows several next states, for a choice that the result does not show, such as whether a lease
+   * has expired.
    */
   public static <S> Next<S> anyOf(Collection<S> states) {
     return new Next<>(Collections.unmodifiableSet(new LinkedHashSet<>(states)), "");

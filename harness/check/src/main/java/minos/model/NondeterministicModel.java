@@ -7,8 +7,8 @@ import java.util.stream.Collectors;
 import minos.history.JavaValue;
 
 /**
- * A model whose steps give any number of states. Its own state is the set of all that the object
- * may be in (the subset construction), so checkers need not know the difference.
+ * A model whose steps return any number of states. Its own state is the set of all states that the
+ * object may be in (the subset construction), so checkers can treat it like any other model.
  */
 public interface NondeterministicModel<S> extends Model<Set<S>> {
   Next<S> next(S state, Call call);

@@ -5,7 +5,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A {@link KeyValue} in which one kind of update returns the value that it replaced, like {@code
- * Map.put} in Java. The empty text counts as nil, since recorders in Go write it for that.
+ * Map.put} in Java. The empty string counts as nil, since recorders in Go write it for nil.
  *
  * @param returning the update that returns the old value: a write or an append
  * @param atFirst the value before the first write; null for nil
@@ -21,7 +21,7 @@ public record OldValueStore(OneValue.Deed returning, @Nullable Object atFirst)
 
   @Override
   public Optional<Object> initial() {
-    return held(atFirst);
+    return emptyStringAsNil(atFirst);
   }
 
   @Override
@@ -29,16 +29,20 @@ public record OldValueStore(OneValue.Deed returning, @Nullable Object atFirst)
     OneValue.Deed deed =
         PLAIN
             .deed(call.f())
-            .orElseThrow(() -> new UnknownOperationException(this, PLAIN.deeds(), call));
+            .orElseThrow(() -> new UnknownOperationException(this, PLAIN.operationNames(), call));
     Optional<Optional<Object>> after =
         deed == OneValue.Deed.READ
             ? Optional.of(state)
-            : PLAIN.step(state, call).flatMap(value -> Optional.of(held(value.orElse(null))));
-    boolean finds = call.known() && (deed == OneValue.Deed.READ || deed == returning);
-    return finds && !held(call.result()).equals(state) ? Optional.empty() : after;
+            : PLAIN
+                .step(state, call)
+                .flatMap(value -> Optional.of(emptyStringAsNil(value.orElse(null))));
+    boolean observesValue = call.known() && (deed == OneValue.Deed.READ || deed == returning);
+    return observesValue && !emptyStringAsNil(call.result()).equals(state)
+        ? Optional.empty()
+        : after;
   }
 
-  static Optional<Object> held(@Nullable Object value) {
+  static Optional<Object> emptyStringAsNil(@Nullable Object value) {
     return "".equals(value) ? Optional.empty() : Optional.ofNullable(value);
   }
 

@@ -44,7 +44,7 @@ public abstract sealed class OneValue implements Model<Optional<Object>>
   public abstract Optional<Deed> deed(String f);
 
   /** The names of all operations for messages: {@code read and write}. */
-  abstract String deeds();
+  abstract String operationNames();
 
   /** Whether a read that returned null found nil; otherwise it matches every value. */
   public final boolean nilIsFound() {
@@ -60,7 +60,8 @@ public abstract sealed class OneValue implements Model<Optional<Object>>
   @Override
   public final Optional<Access> access(Call call) {
     Deed deed =
-        deed(call.f()).orElseThrow(() -> new UnknownOperationException(this, deeds(), call));
+        deed(call.f())
+            .orElseThrow(() -> new UnknownOperationException(this, operationNames(), call));
     return switch (deed) {
       case READ -> Optional.of(read(call));
       case WRITE -> Optional.of(Access.write(call.argument()));
@@ -83,11 +84,11 @@ public abstract sealed class OneValue implements Model<Optional<Object>>
   }
 
   private static Optional<Optional<Object>> appended(Optional<Object> state, Call call) {
-    if (!(call.argument() instanceof String more)) {
+    if (!(call.argument() instanceof String suffix)) {
       throw new IllegalArgumentException("append takes a string, not " + call.argument());
     }
     return state.orElse("") instanceof String text
-        ? Optional.of(Optional.of(text + more))
+        ? Optional.of(Optional.of(text + suffix))
         : Optional.empty();
   }
 
@@ -97,8 +98,8 @@ public abstract sealed class OneValue implements Model<Optional<Object>>
   }
 
   private Access read(Call call) {
-    boolean says = call.known() && (call.result() != null || nilIsFound());
-    return says ? Access.read(call.result()) : Access.NONE;
+    boolean constrainsState = call.known() && (call.result() != null || nilIsFound());
+    return constrainsState ? Access.read(call.result()) : Access.NONE;
   }
 
   private static Access cas(Call call) {

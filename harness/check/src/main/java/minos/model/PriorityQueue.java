@@ -26,7 +26,7 @@ public record PriorityQueue() implements Model<List<Object>> {
   public Optional<List<Object>> step(List<Object> queue, Call call) {
     return switch (call.f()) {
       case "enqueue" -> Optional.of(inserted(queue, call));
-      case "dequeue" -> CollectionModelFunctions.take(queue, 0, call);
+      case "dequeue" -> CollectionModelFunctions.removeAt(queue, 0, call);
       default -> throw new UnknownOperationException(this, "enqueue and dequeue", call);
     };
   }
@@ -47,7 +47,7 @@ public record PriorityQueue() implements Model<List<Object>> {
 
   @Override
   public boolean onlyReads(Call call) {
-    return CollectionModelFunctions.foundNone("dequeue", call);
+    return CollectionModelFunctions.foundEmpty("dequeue", call);
   }
 
   @Override

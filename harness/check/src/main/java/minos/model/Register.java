@@ -13,13 +13,17 @@ public final class Register extends OneValue {
   }
 
   /**
-   * @param initial value before the first write; null for nil
+   * Creates a register with an initial value.
+   *
+   * @param initial the value before the first write; null for nil
    */
   public Register(@Nullable Object initial) {
     this(initial, NilReads.ABSENT);
   }
 
   /**
+   * Creates a register with an initial value and a rule for nil reads.
+   *
    * @param nilReads how to interpret a read that returns null
    */
   public Register(@Nullable Object initial, NilReads nilReads) {
@@ -46,7 +50,7 @@ public final class Register extends OneValue {
   }
 
   @Override
-  String deeds() {
+  String operationNames() {
     return "read and write";
   }
 }

@@ -24,14 +24,14 @@ public record Stack() implements Model<List<Object>> {
   public Optional<List<Object>> step(List<Object> stack, Call call) {
     return switch (call.f()) {
       case "push" -> CollectionModelFunctions.append(this, stack, call);
-      case "pop" -> CollectionModelFunctions.take(stack, stack.size() - 1, call);
+      case "pop" -> CollectionModelFunctions.removeAt(stack, stack.size() - 1, call);
       default -> throw new UnknownOperationException(this, "push and pop", call);
     };
   }
 
   @Override
   public boolean onlyReads(Call call) {
-    return CollectionModelFunctions.foundNone("pop", call);
+    return CollectionModelFunctions.foundEmpty("pop", call);
   }
 
   @Override

@@ -1,8 +1,8 @@
 package minos.model;
 
-/** Thrown by a built-in model that has no operation of the name that a call has. */
+/** Thrown when a call names an operation that a built-in model does not support. */
 public final class UnknownOperationException extends IllegalArgumentException {
-  UnknownOperationException(Model<?> model, String known, Call call) {
-    super("%s supports %s, not %s".formatted(model.name(), known, call.f()));
+  UnknownOperationException(Model<?> model, String supportedNames, Call call) {
+    super("%s supports %s, not %s".formatted(model.name(), supportedNames, call.f()));
   }
 }

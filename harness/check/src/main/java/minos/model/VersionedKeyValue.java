@@ -26,7 +26,7 @@ public record VersionedKeyValue() implements Model<VersionedRegister.State> {
     return switch (call.f()) {
       case "put" -> put(state, call);
       case "get" ->
-          !call.known() || versioned(call, call.result()).equals(state)
+          !call.known() || parseVersionedValue(call, call.result()).equals(state)
               ? Optional.of(state)
               : Optional.empty();
       default -> throw new UnknownOperationException(this, "get and put", call);
@@ -34,8 +34,8 @@ public record VersionedKeyValue() implements Model<VersionedRegister.State> {
   }
 
   private static Optional<VersionedRegister.State> put(VersionedRegister.State state, Call call) {
-    VersionedRegister.State asked = versioned(call, call.argument());
-    boolean matches = asked.version() == state.version();
+    VersionedRegister.State requested = parseVersionedValue(call, call.argument());
+    boolean matches = requested.version() == state.version();
     boolean isPossible =
         switch (call.known() ? String.valueOf(call.result()) : "ErrMaybe") {
           case "OK" -> matches;
@@ -49,15 +49,15 @@ public record VersionedKeyValue() implements Model<VersionedRegister.State> {
         };
     return isPossible
         ? Optional.of(
-            matches ? new VersionedRegister.State(state.version() + 1, asked.value()) : state)
+            matches ? new VersionedRegister.State(state.version() + 1, requested.value()) : state)
         : Optional.empty();
   }
 
-  private static VersionedRegister.State versioned(Call call, @Nullable Object value) {
-    if (value instanceof List<?> both
-        && both.size() == 2
-        && both.getFirst() instanceof Long version) {
-      return new VersionedRegister.State(version, OldValueStore.held(both.getLast()));
+  private static VersionedRegister.State parseVersionedValue(Call call, @Nullable Object value) {
+    if (value instanceof List<?> pair
+        && pair.size() == 2
+        && pair.getFirst() instanceof Long version) {
+      return new VersionedRegister.State(version, OldValueStore.emptyStringAsNil(pair.getLast()));
     }
     throw new IllegalArgumentException(
         "%s with a version has [version, value], not %s".formatted(call.f(), value));

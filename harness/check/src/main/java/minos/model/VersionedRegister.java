@@ -7,9 +7,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A register that counts its changes, as Jepsen's tests of etcd record it: each value is {@code
- * [version, value]}. A write or a cas returns the version that it made, one more than the last one;
- * a read returns version and value. A version that is null says nothing, but that of a read with a
- * null value says that nothing was written yet.
+ * [version, value]}. A write or a cas returns the new version, which is the previous version plus
+ * one; a read returns version and value. A null version is not checked, but a read whose value is
+ * also null means that nothing was written yet.
  */
 public record VersionedRegister() implements Model<VersionedRegister.State> {
   /**
@@ -30,24 +30,25 @@ public record VersionedRegister() implements Model<VersionedRegister.State> {
   @Override
   public Optional<State> step(State state, Call call) {
     return switch (call.f()) {
-      case "write" -> changed(state, call, part(call, call.argument(), 1));
+      case "write" -> afterWrite(state, call, pairElement(call, call.argument(), 1));
       case "cas" -> cas(state, call);
-      case "read" -> !call.known() || fits(state, call) ? Optional.of(state) : Optional.empty();
+      case "read" ->
+          !call.known() || readMatches(state, call) ? Optional.of(state) : Optional.empty();
       default -> throw new UnknownOperationException(this, "read, write and cas", call);
     };
   }
 
   private static Optional<State> cas(State state, Call call) {
-    if (!(part(call, call.argument(), 1) instanceof List<?> both) || both.size() != 2) {
+    if (!(pairElement(call, call.argument(), 1) instanceof List<?> pair) || pair.size() != 2) {
       throw new IllegalArgumentException("cas takes [version, [old, new]], not " + call.argument());
     }
-    return Objects.equals(both.getFirst(), state.value().orElse(null))
-        ? changed(state, call, both.getLast())
+    return Objects.equals(pair.getFirst(), state.value().orElse(null))
+        ? afterWrite(state, call, pair.getLast())
         : Optional.empty();
   }
 
   /** The state after a change, unless the store returned another version for it. */
-  private static Optional<State> changed(State state, Call call, @Nullable Object value) {
+  private static Optional<State> afterWrite(State state, Call call, @Nullable Object value) {
     long next = state.version() + 1;
     Object version = call.known() ? version(call) : null;
     return version == null || version.equals(next)
@@ -55,24 +56,24 @@ public record VersionedRegister() implements Model<VersionedRegister.State> {
         : Optional.empty();
   }
 
-  private static boolean fits(State state, Call call) {
+  private static boolean readMatches(State state, Call call) {
     Object version = call.result() == null ? null : version(call);
-    Object value = call.result() == null ? null : part(call, call.result(), 1);
-    boolean isVersion = version == null || version.equals(state.version());
-    return isVersion && Objects.equals(value, state.value().orElse(null));
+    Object value = call.result() == null ? null : pairElement(call, call.result(), 1);
+    boolean versionMatches = version == null || version.equals(state.version());
+    return versionMatches && Objects.equals(value, state.value().orElse(null));
   }
 
   private static @Nullable Object version(Call call) {
-    Object version = part(call, call.result(), 0);
+    Object version = pairElement(call, call.result(), 0);
     if (version != null && !(version instanceof Long)) {
       throw new IllegalArgumentException("a version is a whole number, not " + version);
     }
     return version;
   }
 
-  private static @Nullable Object part(Call call, @Nullable Object value, int place) {
-    if (value instanceof List<?> both && both.size() == 2) {
-      return both.get(place);
+  private static @Nullable Object pairElement(Call call, @Nullable Object value, int index) {
+    if (value instanceof List<?> pair && pair.size() == 2) {
+      return pair.get(index);
     }
     throw new IllegalArgumentException(
         "%s of a versioned register has [version, value], not %s".formatted(call.f(), value));

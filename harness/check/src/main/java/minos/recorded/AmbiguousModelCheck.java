@@ -13,9 +13,9 @@ import minos.recorded.infer.IgnoredResults;
 
 /**
  * Checks a history with each model that its operations fit, so that a guess never turns a violation
- * into a pass. If Minos chose the model or check, the history is valid only if all that fit agree,
- * if the history has evidence for the choice, and if no result is ignored. It is invalid only if
- * all agree. Otherwise it is unknown, and the reason names the option that decides.
+ * into a pass. If Minos chose the model or check, the history is valid only if all fitting models
+ * agree, the history has evidence for the choice, and no result is ignored. It is invalid only if
+ * all models agree. Otherwise it is unknown, and the reason names the option that selects a model.
  */
 public final class AmbiguousModelCheck {
   private AmbiguousModelCheck() {}
@@ -33,32 +33,35 @@ public final class AmbiguousModelCheck {
   }
 
   /**
-   * @param choices one for each model, the most likely first; the others are checked without
+   * Runs the checkers and combines their verdicts.
+   *
+   * @param choices one checker for each model, the most likely first; the others run without
    *     explanations
    */
   public static <E extends Exception> Result check(
       CheckerRunner<E> runner, Columns columns, List<ChosenChecker> choices) throws E {
     ChosenChecker first = choices.getFirst();
-    List<Result> all = new ArrayList<>(List.of(new Result(first, runner.check(first), true)));
+    List<Result> results = new ArrayList<>(List.of(new Result(first, runner.check(first), true)));
     // Enqueue and dequeue mean FIFO; another order matters only if it explains a violation.
     if (first.model().name().equals(new FifoQueue().name())
-        && validity(all.getFirst()) == Validity.VALID) {
-      return confirmed(all.getFirst(), columns, List.of(first));
+        && validity(results.getFirst()) == Validity.VALID) {
+      return unknownIfGuessed(results.getFirst(), columns, List.of(first));
     }
     for (ChosenChecker other : choices.subList(1, choices.size())) {
-      if (validity(all.getLast()) == Validity.UNKNOWN) {
+      if (validity(results.getLast()) == Validity.UNKNOWN) {
         break;
       }
-      all.add(new Result(other, runner.check(other.brief()), true));
+      results.add(new Result(other, runner.check(other.brief()), true));
     }
-    Validity validity = validity(all.getFirst());
-    return all.stream().allMatch(one -> validity(one) == validity)
-        ? confirmed(all.getFirst(), columns, choices)
-        : undecided(all, choices);
+    Validity validity = validity(results.getFirst());
+    return results.stream().allMatch(result -> validity(result) == validity)
+        ? unknownIfGuessed(results.getFirst(), columns, choices)
+        : undecided(results, choices);
   }
 
   /** The result, or unknown if it rests on a guess that all the choices share. */
-  private static Result confirmed(Result result, Columns columns, List<ChosenChecker> choices) {
+  private static Result unknownIfGuessed(
+      Result result, Columns columns, List<ChosenChecker> choices) {
     AssumedModel model = result.choice().model();
     IgnoredResults ignored = new IgnoredResults(columns);
     boolean isValid = validity(result) == Validity.VALID;
@@ -92,7 +95,7 @@ public final class AmbiguousModelCheck {
   private static Optional<String> doubtOfViolation(Result result, IgnoredResults ignored) {
     AssumedModel model = result.choice().model();
     return validity(result) == Validity.INVALID && model.source() == AssumedModel.Source.OPERATIONS
-        ? ignored.ofRefusedCas().filter(what -> ignored.ofModel(model.name()).isPresent())
+        ? ignored.findRefusedCas().filter(what -> ignored.ofModel(model.name()).isPresent())
         : Optional.empty();
   }
 
@@ -100,43 +103,47 @@ public final class AmbiguousModelCheck {
     return decision.verdict().validity();
   }
 
-  private static Result undecided(List<Result> all, List<ChosenChecker> choices) {
+  private static Result undecided(List<Result> results, List<ChosenChecker> choices) {
     List<String> names = choices.stream().map(choice -> choice.model().name()).toList();
-    String asEach =
-        all.stream()
-            .map(one -> "as %s it is %s".formatted(one.choice().model().name(), verdictWord(one)))
+    String verdictPerModel =
+        results.stream()
+            .map(result ->
+                "as %s it is %s".formatted(result.choice().model().name(), verdictWord(result)))
             .collect(Collectors.joining(", "));
     String reason =
         "The operations fit more than one model, and the verdict depends on the model: %s. Choose one: %s."
             .formatted(
-                asEach,
+                verdictPerModel,
                 choices.stream()
                     .map(choice -> choice.model().option() + " " + choice.model().name())
                     .collect(Collectors.joining(" or ")));
-    Verdict first = all.getFirst().verdict();
-    List<Verdict> parts = all.stream().map(AmbiguousModelCheck::withoutCounterexample).toList();
+    Verdict first = results.getFirst().verdict();
+    List<Verdict> parts = results.stream().map(AmbiguousModelCheck::withoutCounterexample).toList();
 
     return new Result(
-        choices.getFirst().named(String.join(" or ", names)),
+        choices.getFirst().withModelName(String.join(" or ", names)),
         new Verdict(Validity.UNKNOWN, first.checker(), List.of(reason), parts),
         false);
   }
 
-  private static String verdictWord(Result one) {
-    String property = one.choice().property();
-    return switch (validity(one)) {
+  private static String verdictWord(Result result) {
+    String property = result.choice().property();
+    return switch (validity(result)) {
       case VALID -> property;
       case INVALID -> "not " + property;
       case UNKNOWN -> "unknown";
     };
   }
 
-  /** Drops the counterexample, because reports would show it as that of the whole history. */
-  private static Verdict withoutCounterexample(Result one) {
-    Verdict verdict = one.verdict();
+  /**
+   * Drops the counterexample, because reports would show it as a counterexample for the whole
+   * history.
+   */
+  private static Verdict withoutCounterexample(Result result) {
+    Verdict verdict = result.verdict();
     return new Verdict(
         verdict.validity(),
-        verdict.checker() + " as " + one.choice().model().name(),
+        verdict.checker() + " as " + result.choice().model().name(),
         verdict.reasons(),
         List.of());
   }

@@ -17,9 +17,9 @@ public record AssumedModel(String name, @Nullable Object initial, Source source)
     ASKED,
     /** The operations fit the model. */
     OPERATIONS,
-    /** The operations are those of a workload that has an aggregate check. */
+    /** The operations match a workload that has an aggregate check. */
     WORKLOAD,
-    /** Jepsen's run was tested for the isolation level. */
+    /** The isolation level comes from Jepsen's log. */
     JEPSEN,
     RUN;
 

@@ -23,9 +23,10 @@ import minos.text.ClosestMatch;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Chooses models and checkers for a recorded history, as far as the user has not.
+ * Chooses the models and checkers for a recorded history that the user has not specified.
  *
- * @param initial the value of each object, as {@code --initial} has it; null for the model's own
+ * @param initial the initial value of each object, as given to {@code --initial}; null for the
+ *     model's default
  * @param threads how many objects are checked at the same time
  */
 public record CheckerChoice(
@@ -36,10 +37,10 @@ public record CheckerChoice(
    * The largest number of transactions on registers for which the search is fast; for more,
    * dependency graphs are faster.
    */
-  private static final int SEARCHED_MAX = 500;
+  private static final int SEARCH_TRANSACTIONS_MAX = 500;
 
   /** Initial values by name, such as x=0,y=1. */
-  private static final String BY_NAME = "[^=,]+=[^=,]*(,[^=,]+=[^=,]*)*";
+  private static final String NAMED_VALUES_REGEX = "[^=,]+=[^=,]*(,[^=,]+=[^=,]*)*";
 
   /** The values of {@code --checker}. */
   public enum Algorithm {
@@ -58,7 +59,7 @@ public record CheckerChoice(
    * One checker for each model, aggregate check or isolation level that the operations fit, the
    * most likely first.
    */
-  public List<ChosenChecker> inferred(Columns columns, JepsenTest test)
+  public List<ChosenChecker> inferCheckers(Columns columns, JepsenTest test)
       throws UncheckableHistoryException {
     Optional<String> aggregate = AggregateCheckInference.of(columns, test);
     if (aggregate.isPresent()) {
@@ -78,19 +79,19 @@ public record CheckerChoice(
   }
 
   /**
-   * The models that fit the history, or only those that can have the given initial value, if there
-   * are any.
+   * Returns the models that fit the history. If some of them accept the given initial value,
+   * returns only those.
    */
   public List<AssumedModel> inferredModels(Columns columns) throws UncheckableHistoryException {
     List<Model<?>> fitting = ModelInference.of(columns);
     if (fitting.isEmpty()) {
-      throw new UncheckableHistoryException(ModelInference.whyNone(columns));
+      throw new UncheckableHistoryException(ModelInference.whyNoModelFits(columns));
     }
-    List<Model<?>> able =
+    List<Model<?>> acceptingInitial =
         fitting.stream().filter(each -> Models.begins(each, initialOf(each.name()))).toList();
-    return (able.isEmpty() ? fitting : able)
+    return (acceptingInitial.isEmpty() ? fitting : acceptingInitial)
         .stream()
-            .map(each -> assumed(each.name(), columns, AssumedModel.Source.OPERATIONS))
+            .map(each -> assumedModel(each.name(), columns, AssumedModel.Source.OPERATIONS))
             .toList();
   }
 
@@ -98,8 +99,8 @@ public record CheckerChoice(
    * A built-in model with the user's initial value, or with the empty string if the history implies
    * that.
    */
-  public AssumedModel assumed(String model, Columns columns, AssumedModel.Source source) {
-    boolean isEmpty = initial == null && ModelInference.beginsWithEmptyText(model, columns);
+  public AssumedModel assumedModel(String model, Columns columns, AssumedModel.Source source) {
+    boolean isEmpty = initial == null && ModelInference.startsWithEmptyString(model, columns);
     return new AssumedModel(model, isEmpty ? "" : initialOf(model), source);
   }
 
@@ -111,20 +112,20 @@ public record CheckerChoice(
                     ClosestMatch.unknownMessage(
                         "model", assumed.name(), Models.all().stream().map(Model::name).toList())));
     if (initial != null && !Models.begins(model, assumed.initial())) {
-      throw new UncheckableHistoryException(wrongInitial(assumed.name()));
+      throw new UncheckableHistoryException(wrongInitialMessage(assumed.name()));
     }
     return model;
   }
 
-  public String wrongInitial(String model) {
+  public String wrongInitialMessage(String model) {
     return "--initial %s: a %s cannot have this initial value".formatted(initial, model);
   }
 
-  /** A checker with the same verdict, and with the threads and algorithms of this choice. */
+  /** Returns an equivalent checker that uses the configured threads and algorithm. */
   public Checker fastest(Linearizability plain, Columns columns) {
     Linearizability parallel = plain.onThreads(threads);
     if (algorithm == Algorithm.AUTO
-        && columns.size() > SEARCHED_MAX
+        && columns.size() > SEARCH_TRANSACTIONS_MAX
         && plain.model() instanceof MultiRegister registers) {
       // Takes linear time if each value was written once.
       Checker asTransactions =
@@ -135,24 +136,28 @@ public record CheckerChoice(
     return algorithm == Algorithm.SEARCH ? parallel.onlySearching() : parallel;
   }
 
-  /** The readers of formats without real time have already turned an initial 0 into nil. */
+  /**
+   * Returns the initial value for checks of transactions. The readers of formats without real time
+   * have already turned an initial 0 into nil.
+   */
   public @Nullable Object initialOfTransactions(Columns columns) {
-    boolean isRead = !columns.hasRealTime() && "0".equals(initial);
-    return isRead ? null : initialOf(AssumedModel.TRANSACTIONS);
+    boolean isAlreadyNil = !columns.hasRealTime() && "0".equals(initial);
+    return isAlreadyNil ? null : initialOf(AssumedModel.TRANSACTIONS);
   }
 
   public @Nullable Object initialOf(String model) {
-    boolean haveNames = model.equals(MULTI_REGISTER) || model.equals(AssumedModel.TRANSACTIONS);
-    return initial == null ? null : parse(initial, haveNames);
+    boolean hasNamedRegisters =
+        model.equals(MULTI_REGISTER) || model.equals(AssumedModel.TRANSACTIONS);
+    return initial == null ? null : parseInitial(initial, hasNamedRegisters);
   }
 
   /** Parses the text of {@code --initial}, for one value or for registers with names. */
-  public static @Nullable Object parse(String initial, boolean haveNames) {
-    if (haveNames && initial.matches(BY_NAME)) {
+  public static @Nullable Object parseInitial(String initial, boolean hasNamedRegisters) {
+    if (hasNamedRegisters && initial.matches(NAMED_VALUES_REGEX)) {
       Map<String, @Nullable Object> byName = new TreeMap<>();
-      for (String one : initial.split(",", -1)) {
-        String[] both = one.split("=", 2);
-        byName.put(both[0].strip(), value(both[1].strip()));
+      for (String assignment : initial.split(",", -1)) {
+        String[] nameAndValue = assignment.split("=", 2);
+        byName.put(nameAndValue[0].strip(), value(nameAndValue[1].strip()));
       }
       return byName;
     }

@@ -15,12 +15,15 @@ import minos.recorded.infer.JepsenTest;
  */
 public record ChosenChecker(Checker checker, AssumedModel model, String property) {
 
-  /** The aggregate check that fits the operations, its strict form if it has one, and its rival. */
+  /**
+   * Returns the aggregate check that fits the operations, and its strict form if it has one. For
+   * {@code total-queue} without results from Jepsen, also returns {@code at-least-once}.
+   */
   static List<ChosenChecker> ofAggregate(String check, JepsenTest test) {
     // Jepsen counts an element as lost even if a dequeue of unknown outcome may have taken it.
-    boolean hasRival = check.equals("total-queue") && test.results().isEmpty();
+    boolean includesAtLeastOnce = check.equals("total-queue") && test.results().isEmpty();
     return Stream.of(check, check + ":strict", "at-least-once")
-        .limit(hasRival ? 3 : 2)
+        .limit(includesAtLeastOnce ? 3 : 2)
         .flatMap(name ->
             AggregateChecks.named(name).stream()
                 .map(checker ->
@@ -34,11 +37,11 @@ public record ChosenChecker(Checker checker, AssumedModel model, String property
   /**
    * The checker of an isolation level that the user did not name.
    *
-   * @param isOfJepsen whether Jepsen's run was tested for this level
+   * @param isLevelFromJepsen whether Jepsen's run was tested for this level
    */
-  static ChosenChecker ofTransactions(Checker checker, boolean isOfJepsen) {
+  static ChosenChecker ofTransactions(Checker checker, boolean isLevelFromJepsen) {
     AssumedModel.Source source =
-        isOfJepsen ? AssumedModel.Source.JEPSEN : AssumedModel.Source.OPERATIONS;
+        isLevelFromJepsen ? AssumedModel.Source.JEPSEN : AssumedModel.Source.OPERATIONS;
     return new ChosenChecker(
         checker, new AssumedModel(AssumedModel.TRANSACTIONS, null, source), checker.name());
   }
@@ -49,12 +52,12 @@ public record ChosenChecker(Checker checker, AssumedModel model, String property
   }
 
   /** The same checker with another name for its model. */
-  public ChosenChecker named(String name) {
+  public ChosenChecker withModelName(String name) {
     return new ChosenChecker(
         checker, new AssumedModel(name, model.initial(), model.source()), property);
   }
 
-  boolean hasOwnModel() {
+  boolean hasUserModel() {
     return checker instanceof Linearizability linear && !Models.isBuiltIn(linear.model());
   }
 }

@@ -23,22 +23,26 @@ public final class HistoryTrustCheck {
    * Returns the verdict, or unknown if hardly any operation succeeded. An invalid history stays
    * invalid.
    */
-  public static Verdict of(Verdict verdict, SuccessRate successes) {
+  public static Verdict checkSuccessRate(Verdict verdict, SuccessRate successes) {
     return verdict.validity() == Validity.INVALID
         ? verdict
-        : successes.tooFew().map(why -> doubted(verdict, Reason.of(why))).orElse(verdict);
+        : successes.tooFewReason().map(why -> withDoubt(verdict, Reason.of(why))).orElse(verdict);
   }
 
   /**
    * Returns the verdict, or unknown if the skipped lines may change it.
    *
-   * @param countsEnds whether the checker may report an operation because its completion is missing
+   * @param needsCompletions whether the checker may report an operation because its completion is
+   *     missing
    */
-  public static Verdict without(MissingEventCounts omissions, Verdict verdict, boolean countsEnds) {
+  public static Verdict checkSkippedLines(
+      MissingEventCounts omissions, Verdict verdict, boolean needsCompletions) {
     boolean isInvalid = verdict.validity() == Validity.INVALID;
-    boolean onlyAddsFreedom = isInvalid && !countsEnds;
+    boolean toleratesMissingCompletions = isInvalid && !needsCompletions;
     boolean uncertain =
-        onlyAddsFreedom ? omissions.mayHideExplanation() : omissions.mayHideContradiction();
+        toleratesMissingCompletions
+            ? omissions.mayHideExplanation()
+            : omissions.mayHideContradiction();
     if (!uncertain) {
       return verdict;
     }
@@ -46,19 +50,19 @@ public final class HistoryTrustCheck {
         isInvalid
             ? "Skipped lines may have caused this violation (%s). Fix them and check again."
             : "Skipped lines may hide a violation (%s). Fix them and check again.";
-    return doubted(verdict, Reason.of(why).formatted(omissions.words()));
+    return withDoubt(verdict, Reason.of(why).formatted(omissions.describe()));
   }
 
   /**
    * Returns the verdict, or unknown if it is valid although the store did not answer every step.
    */
-  static Verdict ofSteps(Verdict verdict, TransactionSteps steps) {
+  static Verdict checkTransactionSteps(Verdict verdict, TransactionSteps steps) {
     return verdict.validity() != Validity.VALID
         ? verdict
-        : steps.firstIncomplete().map(why -> doubted(verdict, why)).orElse(verdict);
+        : steps.firstIncomplete().map(why -> withDoubt(verdict, why)).orElse(verdict);
   }
 
-  private static Verdict doubted(Verdict verdict, Reason why) {
+  private static Verdict withDoubt(Verdict verdict, Reason why) {
     Verdict doubt = Verdicts.unknown(RECORDING, why);
     List<String> reasons =
         verdict.validity() == Validity.INVALID

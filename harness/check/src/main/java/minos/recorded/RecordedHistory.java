@@ -12,23 +12,29 @@ import minos.recorded.infer.IgnoredResults;
 import minos.recorded.infer.UnusedInput;
 
 /**
- * A history that Minos did not record, with the rules of its verdict: a pass needs enough
- * successes, and may rest on no guess and no skipped line.
+ * A history that Minos did not record, with the rules for its verdict: a pass needs enough
+ * successes, and must not depend on a guess or a skipped line.
  *
- * @param omissions what it lacks, since lines were skipped
+ * @param omissions the events that are missing because lines were skipped
  */
 public record RecordedHistory(Columns columns, MissingEventCounts omissions) {
-  /** Built-in models would pass writes and reads that are all nil. */
+  /**
+   * Rejects a history without values, because built-in models would pass writes and reads that are
+   * all nil.
+   */
   public void requireValues() throws UncheckableHistoryException {
-    Optional<String> lack = UnusedInput.noValues(columns);
-    if (lack.isPresent()) {
-      throw new UncheckableHistoryException(lack.get());
+    Optional<String> problem = UnusedInput.noValuesError(columns);
+    if (problem.isPresent()) {
+      throw new UncheckableHistoryException(problem.get());
     }
   }
 
   /**
-   * @param choices one for each model that fits, the most likely first
-   * @param needsCompletions whether the user has named a check that a missing completion can fail
+   * Checks the history, and makes the verdict unknown if it cannot be trusted.
+   *
+   * @param choices one checker for each model that fits, the most likely first
+   * @param needsCompletions whether the user has named a check that can fail because of a missing
+   *     completion
    */
   public <E extends Exception> AmbiguousModelCheck.Result check(
       List<ChosenChecker> choices,
@@ -37,22 +43,23 @@ public record RecordedHistory(Columns columns, MissingEventCounts omissions) {
       throws E {
     AmbiguousModelCheck.Result result = AmbiguousModelCheck.check(runner, columns, choices);
     boolean isAggregate = result.choice().model().source() == AssumedModel.Source.WORKLOAD;
-    Verdict verdict = HistoryTrustCheck.of(result.verdict(), SuccessRate.of(columns));
-    if (!result.choice().hasOwnModel()) {
-      verdict = HistoryTrustCheck.ofSteps(verdict, new TransactionSteps(columns));
+    Verdict verdict = HistoryTrustCheck.checkSuccessRate(result.verdict(), SuccessRate.of(columns));
+    if (!result.choice().hasUserModel()) {
+      verdict = HistoryTrustCheck.checkTransactionSteps(verdict, new TransactionSteps(columns));
     }
-    verdict = HistoryTrustCheck.without(omissions, verdict, needsCompletions || isAggregate);
+    verdict =
+        HistoryTrustCheck.checkSkippedLines(omissions, verdict, needsCompletions || isAggregate);
     return new AmbiguousModelCheck.Result(result.choice(), verdict, result.isDecided());
   }
 
-  /** What the check has left unused, in sentences. */
+  /** Returns warnings about input that the check did not use. */
   public List<String> warnings(List<ChosenChecker> choices, AmbiguousModelCheck.Result result) {
     List<String> warnings = new ArrayList<>(SuccessRate.of(columns).neverSucceeded().toList());
-    if (result.choice().hasOwnModel()) {
+    if (result.choice().hasUserModel()) {
       return warnings;
     }
     String model = result.choice().model().name();
-    UnusedInput.missingValues(columns, model).ifPresent(warnings::add);
+    UnusedInput.missingValuesWarning(columns, model).ifPresent(warnings::add);
     if (result.isDecided() && choices.size() == 1) {
       new IgnoredResults(columns)
           .ofModel(model)

@@ -3,7 +3,7 @@ package minos.text;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 
-/** Converts between a text in UTF-8 and its base64 form. */
+/** Converts between a UTF-8 string and its base64 form. */
 public final class Base64Text {
   private Base64Text() {}
 
@@ -12,6 +12,8 @@ public final class Base64Text {
   }
 
   /**
+   * Decodes base64 to a string.
+   *
    * @throws IllegalArgumentException if the argument is not base64
    */
   public static String decode(String base64) {

@@ -10,8 +10,8 @@ public final class BundledText {
   private BundledText() {}
 
   /** The text of a file in the package of a class. */
-  public static String of(Class<?> beside, String name) {
-    try (InputStream in = beside.getResourceAsStream(name)) {
+  public static String of(Class<?> owner, String name) {
+    try (InputStream in = owner.getResourceAsStream(name)) {
       if (in == null) {
         throw new IllegalStateException(name + " is missing in this build; build Minos with Maven");
       }

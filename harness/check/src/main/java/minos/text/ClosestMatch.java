@@ -46,24 +46,24 @@ public final class ClosestMatch {
 
   /** The edit distance: missing, extra, wrong and swapped letters. */
   private static int distance(String a, String b) {
-    int[] above = new int[b.length() + 1];
-    int[] higher = above;
+    int[] previousRow = new int[b.length() + 1];
+    int[] secondPreviousRow = previousRow;
     for (int j = 0; j <= b.length(); j++) {
-      above[j] = j;
+      previousRow[j] = j;
     }
     for (int i = 1; i <= a.length(); i++) {
       int[] row = new int[b.length() + 1];
       row[0] = i;
       for (int j = 1; j <= b.length(); j++) {
-        int replaced = above[j - 1] + (a.charAt(i - 1) == b.charAt(j - 1) ? 0 : 1);
-        row[j] = Math.min(replaced, Math.min(above[j], row[j - 1]) + 1);
+        int replaced = previousRow[j - 1] + (a.charAt(i - 1) == b.charAt(j - 1) ? 0 : 1);
+        row[j] = Math.min(replaced, Math.min(previousRow[j], row[j - 1]) + 1);
         if (i > 1 && j > 1 && b.startsWith("" + a.charAt(i - 1) + a.charAt(i - 2), j - 2)) {
-          row[j] = Math.min(row[j], higher[j - 2] + 1);
+          row[j] = Math.min(row[j], secondPreviousRow[j - 2] + 1);
         }
       }
-      higher = above;
-      above = row;
+      secondPreviousRow = previousRow;
+      previousRow = row;
     }
-    return above[b.length()];
+    return previousRow[b.length()];
   }
 }

@@ -11,16 +11,17 @@ import java.util.stream.Stream;
 /** Finds in the output of a program why it ended. */
 public final class CrashReasonFinder {
   private static final int LAST_LINES = 3;
-  private static final int LINE_MAX = 300;
+  private static final int LINE_CHARS_MAX = 300;
 
   /** A server that prints more than this after a stack trace has survived that error. */
   private static final int LINES_AFTER_CRASH_MAX = 30;
 
   /** Matches lines with letters or digits, not single brackets or arrows. */
-  private static final Predicate<String> WORDS = Pattern.compile("[\\p{L}\\p{N}]").asPredicate();
+  private static final Predicate<String> HAS_ALPHANUMERIC =
+      Pattern.compile("[\\p{L}\\p{N}]").asPredicate();
 
   /** Matches the first line of an error report, not its stack trace or quoted code. */
-  private static final Predicate<String> REASON =
+  private static final Predicate<String> ERROR_LINE =
       Pattern.compile("(?i)^(?!\\s|throw ).*(error|exception|panic|panicked|fatal)\\b(?!\\()")
           .asPredicate();
 
@@ -33,7 +34,7 @@ public final class CrashReasonFinder {
           // Python: the line after the indented ones
           Pattern.compile(
               "(?m)^Traceback \\(most recent call last\\):\\n(?:[ \\t].*\\n|\\n){1,300}(\\S.*)"),
-          // The same, if another thread has logged a line amid it
+          // Python, if another thread has logged a line within the traceback
           Pattern.compile(
               "(?m)^Traceback \\(most recent call"
                   + " last\\):.*\\n(?:(?!Traceback).*\\n){1,100}?([\\w.]*(?:Error|Exception)\\b.*)"),
@@ -83,8 +84,8 @@ public final class CrashReasonFinder {
   /**
    * A crash in the output.
    *
-   * @param report with its stack trace
-   * @param rest what was printed after it
+   * @param report the crash report, including its stack trace
+   * @param rest the output after the report
    */
   public record Crash(String reason, String report, String rest) {}
 
@@ -93,26 +94,28 @@ public final class CrashReasonFinder {
    * before them that reports an error. Lines are separated by {@code |}; empty if there is no
    * output.
    */
-  public static String in(String output) {
-    return last(output).map(Crash::reason).orElseGet(() -> lastLines(plain(output)));
+  public static String reasonIn(String output) {
+    return lastCrash(output).map(Crash::reason).orElseGet(() -> lastLines(sanitize(output)));
   }
 
   /** The report of a crash with which the output ends. */
   public static Optional<Crash> atEnd(String output) {
-    return last(output).filter(crash -> crash.rest().lines().count() <= LINES_AFTER_CRASH_MAX);
+    return lastCrash(output).filter(crash -> crash.rest().lines().count() <= LINES_AFTER_CRASH_MAX);
   }
 
   /** The last error among the last lines, or else the last line. */
   public static Optional<String> lastMessage(String output) {
     List<String> last =
-        plain(output).lines().filter(WORDS).toList().reversed().stream().limit(LAST_LINES).toList();
-    return Stream.concat(last.stream().filter(REASON), last.stream())
+        sanitize(output).lines().filter(HAS_ALPHANUMERIC).toList().reversed().stream()
+            .limit(LAST_LINES)
+            .toList();
+    return Stream.concat(last.stream().filter(ERROR_LINE), last.stream())
         .findFirst()
         .map(CrashReasonFinder::shortened);
   }
 
-  private static Optional<Crash> last(String output) {
-    String text = plain(output);
+  private static Optional<Crash> lastCrash(String output) {
+    String text = sanitize(output);
     return CRASHES.stream()
         .flatMap(kind -> kind.matcher(text).results())
         .reduce((one, other) -> other.end() >= one.end() ? other : one)
@@ -121,14 +124,13 @@ public final class CrashReasonFinder {
                 shortened(reason(found.group(), found.group(1))),
                 found.group(),
                 text.substring(found.end())))
-        .filter(crash -> crash.rest().lines().noneMatch(REASON.and(AFTERMATH.negate())));
+        .filter(crash -> crash.rest().lines().noneMatch(ERROR_LINE.and(AFTERMATH.negate())));
   }
 
   /**
-   * Without colours, and without the ends of very long lines, on which the patterns would take
-   * minutes.
+   * Removes colour codes and truncates very long lines, on which the patterns would take minutes.
    */
-  private static String plain(String output) {
+  private static String sanitize(String output) {
     return output
         .replaceAll("\u001b\\[[\\d;]*m", "")
         .replace("\r", "")
@@ -146,14 +148,14 @@ public final class CrashReasonFinder {
   }
 
   private static String lastLines(String text) {
-    List<String> lines = text.lines().filter(WORDS).toList();
+    List<String> lines = text.lines().filter(HAS_ALPHANUMERIC).toList();
     int rest = Math.max(0, lines.size() - LAST_LINES);
     // A server that fails at each restart repeats its last line.
     List<String> last = lines.reversed().stream().limit(LAST_LINES).distinct().toList().reversed();
     Stream<String> reason =
-        last.stream().anyMatch(REASON)
+        last.stream().anyMatch(ERROR_LINE)
             ? Stream.empty()
-            : lines.subList(0, rest).stream().filter(REASON).limit(1);
+            : lines.subList(0, rest).stream().filter(ERROR_LINE).limit(1);
     return Stream.concat(reason, last.stream())
         .map(String::strip)
         .map(CrashReasonFinder::shortened)
@@ -161,6 +163,6 @@ public final class CrashReasonFinder {
   }
 
   private static String shortened(String line) {
-    return line.length() > LINE_MAX ? line.substring(0, LINE_MAX) + " ..." : line;
+    return line.length() > LINE_CHARS_MAX ? line.substring(0, LINE_CHARS_MAX) + " ..." : line;
   }
 }

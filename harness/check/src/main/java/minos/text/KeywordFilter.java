@@ -7,11 +7,12 @@ import java.util.function.Predicate;
 import java.util.regex.Pattern;
 
 /**
- * Tests whether a line has one of some words, in any case. It takes a fraction of the time of a
- * regular expression, so it goes before those that are applied to each line of a log.
+ * Tests whether a line contains any of the keywords, ignoring case. It is much faster than a
+ * regular expression, so it serves as a prefilter for patterns that are applied to each line of a
+ * log.
  */
 public final class KeywordFilter implements Predicate<String> {
-  /** Escapes of one character; others, such as <code>\x41</code>, go on after it. */
+  /** Matches single-character escapes, but not longer ones such as <code>\x41</code>. */
   private static final Pattern ESCAPE = Pattern.compile("\\\\[bBdDsSwW\\W]");
 
   private static final Pattern CHARACTER_CLASS = Pattern.compile("\\[[^\\[\\]]+]");
@@ -20,7 +21,7 @@ public final class KeywordFilter implements Predicate<String> {
   private static final Pattern NO_LITERAL = Pattern.compile("[^\\w :=-]");
 
   /** What is left of nested character classes, and flags that change the meaning of literals. */
-  private static final Pattern UNKNOWN = Pattern.compile("[\\[\\]]|\\(\\?[\\w-]*[xuU]");
+  private static final Pattern UNSUPPORTED_SYNTAX = Pattern.compile("[\\[\\]]|\\(\\?[\\w-]*[xuU]");
 
   /** The bits of an ASCII letter that are the same in both cases. */
   private static final int LETTER_BITS = 5;
@@ -29,16 +30,21 @@ public final class KeywordFilter implements Predicate<String> {
 
   private final String[] words;
 
-  /** By these bits of two characters, whether a word may begin with them. */
-  private final boolean[] beginnings = new boolean[1 << (2 * LETTER_BITS)];
+  /**
+   * Whether a keyword may start with a pair of characters, indexed by the case-independent bits of
+   * the pair.
+   */
+  private final boolean[] startPairs = new boolean[1 << (2 * LETTER_BITS)];
 
   /**
-   * @param words of at least two characters
+   * Creates a filter.
+   *
+   * @param words the keywords, each at least two characters long
    */
   public KeywordFilter(String... words) {
     this.words = words.clone();
     for (String word : words) {
-      beginnings[pair(word.charAt(0), word.charAt(1))] = true;
+      startPairs[pairIndex(word.charAt(0), word.charAt(1))] = true;
     }
   }
 
@@ -46,7 +52,7 @@ public final class KeywordFilter implements Predicate<String> {
    * Returns a filter that passes at least the lines in which one of the patterns is found; all
    * lines, if a pattern needs no literal text.
    */
-  public static Predicate<String> before(List<Pattern> patterns) {
+  public static Predicate<String> prefilterFor(List<Pattern> patterns) {
     List<String> words = patterns.stream().flatMap(it -> keywords(it).stream()).toList();
     if (words.stream().anyMatch(word -> word.length() < 2)) {
       return line -> true;
@@ -54,13 +60,16 @@ public final class KeywordFilter implements Predicate<String> {
     return new KeywordFilter(words.toArray(String[]::new));
   }
 
-  /** The longest text that each alternative needs, outside its groups; it is empty if unknown. */
+  /**
+   * Returns the longest literal that each alternative requires outside its groups; an empty string
+   * means unknown.
+   */
   private static List<String> keywords(Pattern pattern) {
     String rest = ESCAPE.matcher(pattern.pattern()).replaceAll(".");
     boolean hasOtherEscape = rest.contains("\\");
     rest = CHARACTER_CLASS.matcher(rest).replaceAll(".");
     if (hasOtherEscape
-        || UNKNOWN.matcher(rest).find()
+        || UNSUPPORTED_SYNTAX.matcher(rest).find()
         || (pattern.flags() & ~Pattern.CASE_INSENSITIVE) != 0) {
       return List.of("");
     }
@@ -78,20 +87,20 @@ public final class KeywordFilter implements Predicate<String> {
     return words;
   }
 
-  private static int pair(char first, char second) {
+  private static int pairIndex(char first, char second) {
     return ((first & LETTER_MASK) << LETTER_BITS) | (second & LETTER_MASK);
   }
 
   @Override
   public boolean test(String line) {
     int length = words.length == 0 ? 0 : line.length();
-    char before = 0;
+    char previous = 0;
     for (int at = 0; at < length; at++) {
       char next = line.charAt(at);
-      if (beginnings[pair(before, next)] && hasWordAt(line, at - 1)) {
+      if (startPairs[pairIndex(previous, next)] && hasWordAt(line, at - 1)) {
         return true;
       }
-      before = next;
+      previous = next;
     }
     return false;
   }

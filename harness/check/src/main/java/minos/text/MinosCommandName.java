@@ -18,15 +18,17 @@ public final class MinosCommandName {
   }
 
   /**
-   * @param launcher the name that the launcher sets; empty without it
+   * Derives the command from how Minos was started.
+   *
+   * @param launcher the name that the launcher sets; empty if no launcher was used
    */
   static String of(String launcher, String classPath) {
     if (!launcher.isEmpty()) {
       return launcher;
     }
-    boolean alone =
+    boolean isSingleJar =
         !classPath.contains(File.pathSeparator)
             && new File(classPath).getName().matches("minos-\\d.*\\.jar");
-    return alone ? "java -jar " + classPath : IN_A_CLONE;
+    return isSingleJar ? "java -jar " + classPath : IN_A_CLONE;
   }
 }

@@ -16,7 +16,7 @@ public final class Sha256 {
     }
   }
 
-  /** The hash of a text in UTF-8. */
+  /** The hash of a string's UTF-8 bytes. */
   public static byte[] of(String text) {
     return newDigest().digest(text.getBytes(StandardCharsets.UTF_8));
   }

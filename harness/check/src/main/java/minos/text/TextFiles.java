@@ -38,7 +38,10 @@ public final class TextFiles {
     return text.startsWith("\uFEFF") ? text.substring(1) : text;
   }
 
-  /** As in YAML: by the byte-order mark, or by the zero byte of a first character in ASCII. */
+  /**
+   * Detects the encoding as YAML does: by the byte-order mark, or by the zero byte of an initial
+   * ASCII character.
+   */
   private static Charset charset(byte[] bytes) {
     if (bytes.length < 2) {
       return StandardCharsets.UTF_8;

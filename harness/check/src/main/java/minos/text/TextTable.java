@@ -11,10 +11,10 @@ public final class TextTable {
   private final int[] widths;
 
   /**
-   * Creates a table whose rows are printed one by one. A cell that is too long moves the rest of
+   * Creates a table whose rows are printed one by one. A cell that is too long shifts the rest of
    * its row.
    *
-   * @param widths of the columns; negative for right-aligned ones
+   * @param widths the column widths; a negative width means right-aligned
    */
   public TextTable(int... widths) {
     this.widths = widths.clone();

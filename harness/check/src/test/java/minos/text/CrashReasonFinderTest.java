@@ -16,7 +16,7 @@ class CrashReasonFinderTest {
   void in_Python_stands_below_the_traceback() {
     assertEquals(
         "FileNotFoundError: [Errno 2] No such file or directory: 'x'",
-        CrashReasonFinder.in(
+        CrashReasonFinder.reasonIn(
             """
             ERROR: n2 does not answer
             Traceback (most recent call last):
@@ -30,7 +30,7 @@ class CrashReasonFinderTest {
   void in_Java_is_the_exception_with_its_last_cause() {
     assertEquals(
         "java.lang.IllegalStateException: cannot start | caused by java.net.BindException: in use",
-        CrashReasonFinder.in(
+        CrashReasonFinder.reasonIn(
             """
             listening soon
             Exception in thread "main" java.lang.IllegalStateException: cannot start
@@ -50,7 +50,7 @@ class CrashReasonFinderTest {
   void in_Node_stands_above_the_stack() {
     assertEquals(
         "Error: Cannot find module './x'",
-        CrashReasonFinder.in(
+        CrashReasonFinder.reasonIn(
             """
             node:internal/modules/cjs/loader:1210
               throw err;
@@ -72,7 +72,7 @@ class CrashReasonFinderTest {
   void in_Go_stands_above_the_goroutines() {
     assertEquals(
         "panic: index out of range [5] with length 3",
-        CrashReasonFinder.in(
+        CrashReasonFinder.reasonIn(
             """
             panic: index out of range [5] with length 3
 
@@ -87,7 +87,7 @@ class CrashReasonFinderTest {
   void in_Rust_has_its_place_and_its_reason() {
     assertEquals(
         "thread 'main' panicked at src/main.rs:4:5: disk full",
-        CrashReasonFinder.in(
+        CrashReasonFinder.reasonIn(
             """
             thread 'main' panicked at src/main.rs:4:5:
             disk full
@@ -99,7 +99,7 @@ class CrashReasonFinderTest {
   void is_not_an_exception_that_the_program_has_survived() {
     assertEquals(
         "retrying | FATAL: log is corrupt at 17 | bye",
-        CrashReasonFinder.in(
+        CrashReasonFinder.reasonIn(
             """
             java.io.IOException: connection reset
             \tat Store.read(Store.java:7)
@@ -114,13 +114,14 @@ class CrashReasonFinderTest {
     for (String line : List.of("\n", " \n", "\tat x\n", "Caused by: x\n", "goroutine 1\n", "x\n")) {
       for (String start :
           List.of("Traceback (most recent call last):\n", "XError\n", "panic: x\n")) {
-        assertTrue(CrashReasonFinder.in((start + line.repeat(8000)).repeat(2)).length() < 2000);
+        assertTrue(
+            CrashReasonFinder.reasonIn((start + line.repeat(8000)).repeat(2)).length() < 2000);
       }
     }
   }
 
   @Test
   void has_a_repeated_line_once_where_it_came_last() {
-    assertEquals("up | ends", CrashReasonFinder.in("ends\nup\nends\n"));
+    assertEquals("up | ends", CrashReasonFinder.reasonIn("ends\nup\nends\n"));
   }
 }

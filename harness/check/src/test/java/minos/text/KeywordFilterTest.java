@@ -40,7 +40,7 @@ class KeywordFilterTest {
       })
   void passes_only_lines_with_a_word_that_the_pattern_needs(
       String pattern, String line, boolean passes) {
-    assertEquals(passes, KeywordFilter.before(List.of(Pattern.compile(pattern))).test(line));
+    assertEquals(passes, KeywordFilter.prefilterFor(List.of(Pattern.compile(pattern))).test(line));
   }
 
   @Test
@@ -54,7 +54,7 @@ class KeywordFilterTest {
       } catch (PatternSyntaxException e) {
         continue;
       }
-      Predicate<String> filter = KeywordFilter.before(List.of(pattern));
+      Predicate<String> filter = KeywordFilter.prefilterFor(List.of(pattern));
       for (int each = 0; each < 10; each++) {
         String line = draw(OF_LINES, random);
         if (!filter.test(line)) {

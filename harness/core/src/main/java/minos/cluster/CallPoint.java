@@ -17,7 +17,7 @@ import java.util.stream.Stream;
 public record CallPoint(String kind, boolean isAfter, long holdMillis, Then then, When when) {
   public static final String ANY = "any call by ";
 
-  private static final Pattern FORM =
+  private static final Pattern LABEL_PATTERN =
       Pattern.compile(
           "(restart; |armed; |)(before|after) '(.{1,400})'; hold (\\d{1,5}) ms; (kill|power loss|go"
               + " on|fail)");
@@ -61,7 +61,7 @@ public record CallPoint(String kind, boolean isAfter, long holdMillis, Then then
 
   /** Reads a {@link #label}. */
   public static Optional<CallPoint> parse(String text) {
-    return Optional.of(FORM.matcher(text))
+    return Optional.of(LABEL_PATTERN.matcher(text))
         .filter(Matcher::matches)
         .map(parts ->
             new CallPoint(
@@ -78,7 +78,7 @@ public record CallPoint(String kind, boolean isAfter, long holdMillis, Then then
         .formatted(when.prefix, isAfter ? "after" : "before", kind, holdMillis, then.label());
   }
 
-  public CallPoint at(String chosen) {
+  public CallPoint withKind(String chosen) {
     return new CallPoint(chosen, isAfter, holdMillis, then, when);
   }
 

@@ -6,12 +6,12 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * The groups of capabilities from which a world declares what it has. A capability in no group is
- * absent from every world that does not name it.
+ * Groups of capabilities, with which a world declares what it supports. A world lacks a capability
+ * outside these groups unless it lists that capability explicitly.
  */
 public final class Capabilities {
-  /** Those that need only the operating system; see {@link Capability#needsHelp}. */
-  public static final Set<Capability> WITHOUT_HELP =
+  /** Capabilities that need only the operating system; see {@link Capability#needsHelp}. */
+  public static final Set<Capability> OS_LEVEL =
       Set.of(
           Capability.PARTITION,
           Capability.REJECT,
@@ -32,7 +32,7 @@ public final class Capabilities {
           Capability.LEARNERS,
           Capability.TRANSFER);
 
-  /** Those of nodes whose disks and clocks Minos controls. */
+  /** Capabilities of nodes whose disks and clocks Minos controls. */
   public static final Set<Capability> DISKS_AND_CLOCKS =
       Set.of(
           Capability.WIPE,
@@ -45,8 +45,8 @@ public final class Capabilities {
           Capability.CLOCK_WALL,
           Capability.CLOCK_RATE);
 
-  /** Those that the store decides on, if Minos starts its nodes. */
-  public static final Set<Capability> OF_STORE =
+  /** Capabilities that depend on the store, if Minos starts its nodes. */
+  public static final Set<Capability> STORE_DEPENDENT =
       Set.of(
           Capability.KILL_FOR_GOOD,
           Capability.CRASH_POINT,
@@ -58,8 +58,12 @@ public final class Capabilities {
 
   private Capabilities() {}
 
-  /** Every capability outside the given groups, with the reason; the map can be changed. */
-  public static Map<Capability, String> lacksAllBut(List<Set<Capability>> available, String why) {
+  /**
+   * Returns a mutable map from every capability outside the given groups to the reason why it is
+   * missing.
+   */
+  public static Map<Capability, String> allMissingExcept(
+      List<Set<Capability>> available, String why) {
     Map<Capability, String> lacks = new EnumMap<>(Capability.class);
     for (Capability capability : Capability.values()) {
       if (available.stream().noneMatch(group -> group.contains(capability))) {
@@ -69,8 +73,8 @@ public final class Capabilities {
     return lacks;
   }
 
-  /** The capabilities of which a system has none unless it helps with them. */
-  public static Map<Capability, String> lacksWithoutHelp(String system) {
-    return lacksAllBut(List.of(WITHOUT_HELP), system + " nodes do not support it");
+  /** The capabilities that a system lacks unless it implements them itself. */
+  public static Map<Capability, String> missingByDefault(String system) {
+    return allMissingExcept(List.of(OS_LEVEL), system + " nodes do not support it");
   }
 }

@@ -92,8 +92,9 @@ public enum Capability {
    * runs on.
    */
   public boolean needsHelp() {
-    // Files, learners and transfers can be lacking only where DISK_ROT or MEMBER_ROLES is not.
-    return !Capabilities.WITHOUT_HELP.contains(this);
+    // The file, learner and transfer capabilities can be missing only where DISK_ROT or
+    // MEMBER_ROLES is available.
+    return !Capabilities.OS_LEVEL.contains(this);
   }
 
   /** The name of the capability in lists. */

@@ -12,13 +12,13 @@ import org.jspecify.annotations.Nullable;
  */
 public interface Client extends AutoCloseable {
   /**
-   * The field of an invocation that names the node at which the client is to continue; all
-   * invocations have it if {@link SystemUnderTest#clientsSwitchNodes()}. Clients that cannot choose
-   * their node ignore it.
+   * The invocation field that names the node that the client should switch to; all invocations
+   * contain it if {@link SystemUnderTest#clientsSwitchNodes()}. Clients that cannot choose their
+   * node ignore it.
    */
   String CONTINUE_AT = "continue-at";
 
-  /** The field that marks an operation on a register of ballast, whose value may be a long text. */
+  /** The field that marks an operation on a ballast register, whose value may be a long string. */
   String BALLAST = "ballast";
 
   /** The operation that asks a node for its own state; see {@link StateRequest}. */
@@ -49,10 +49,10 @@ public interface Client extends AutoCloseable {
   void close();
 
   /**
-   * The position of the node at which an operation asks its client to continue.
+   * The index of the node that an operation tells its client to switch to.
    *
    * @param nodes names of the nodes
-   * @param current returned if the operation names none of them
+   * @param current the index to return if the operation names none of these nodes
    */
   static int position(Op invocation, List<String> nodes, int current) {
     Object wanted = invocation.extra().get(CONTINUE_AT);

@@ -22,9 +22,9 @@ public interface Cluster
   /** The nodes in the order of their names; fixed for the life of the cluster. */
   List<Node> nodes();
 
-  /** The roles of the nodes; one without a name if they are all alike. */
+  /** The roles of the nodes; a single unnamed role if all nodes are alike. */
   default Roles roles() {
-    return Roles.alike(nodes().stream().map(Node::name).toList());
+    return Roles.singleRole(nodes().stream().map(Node::name).toList());
   }
 
   Network network();
@@ -83,8 +83,8 @@ public interface Cluster
   }
 
   /**
-   * The first call of a simulated node's code from another thread, in words; such a run shows
-   * nothing.
+   * Describes the first call that a simulated node's code made from another thread; such a run
+   * proves nothing.
    */
   default Optional<String> foreignCall() {
     return Optional.empty();
@@ -110,7 +110,7 @@ public interface Cluster
   Map<String, String> description();
 
   /**
-   * Notes for the user about the store that do not affect the verdict, one line each. Asked after
+   * Notes for the user about the store that do not affect the verdict, one line each. Called after
    * the run.
    */
   default List<String> remarks() {
@@ -118,7 +118,7 @@ public interface Cluster
   }
 
   /**
-   * Removes what clients have written, if the store outlives the run. Asked after the run.
+   * Removes what clients have written, if the store outlives the run. Called after the run.
    *
    * @return what was removed and what remains, in one line
    */

@@ -10,16 +10,16 @@ import minos.cluster.capability.StoreVariants;
  * The system under test, its nodes, and where they run: containers, the simulation or processes.
  *
  * @param flaws ids of planted flaws
- * @param image container image instead of the system's own; empty for that
- * @param program words of the command that starts a node, if the user provides the program;
- *     otherwise empty
+ * @param image container image; empty for the system's default image
+ * @param program the command line that starts a node, if the user provides the program; otherwise
+ *     empty
  * @param latency message latency between nodes, if Minos provides the network; empty for a fast
- *     local one
- * @param swarm whether the seed also draws the settings of the simulation
+ *     local network
+ * @param swarm whether the simulation's settings are also drawn from the seed
  * @param firstNode number in the name of the first node: 1 for {@code n1}
- * @param roles of the nodes; none if they are all alike
- * @param variables of the store, by name
- * @param hosts the machines of the nodes, as {@code --hosts} names them
+ * @param roles the nodes' roles; none if all nodes are alike
+ * @param variables the store's variables, by name
+ * @param hosts the machines of the nodes, as given in {@code --hosts}
  */
 public record Deployment(
     String system,
@@ -35,7 +35,7 @@ public record Deployment(
     Map<String, String> variables,
     List<String> hosts) {
 
-  /** Creates a deployment without machines of the user. */
+  /** Creates a deployment without user-provided machines. */
   public Deployment(
       String system,
       World world,
@@ -91,7 +91,7 @@ public record Deployment(
     this(system, world, nodes, flaws, image, program, latency, swarm, 1);
   }
 
-  /** Creates a deployment without a program of the user, with the default network. */
+  /** Creates a deployment with the default network and no user-provided program. */
   public Deployment(String system, World world, int nodes, List<String> flaws, String image) {
     this(system, world, nodes, flaws, image, List.of(), Optional.empty(), false);
   }
@@ -163,7 +163,7 @@ public record Deployment(
         hosts);
   }
 
-  /** The choices that give the store of this deployment again. */
+  /** The choices that reproduce the store of this deployment. */
   public StoreChoices choices() {
     return new StoreChoices(variables, roles.counts());
   }
@@ -173,15 +173,15 @@ public record Deployment(
     return nodeNames(firstNode, nodes);
   }
 
-  /** The names of this number of nodes, from {@code n1} on. */
+  /** The names of {@code count} nodes, starting at {@code n1}. */
   public static List<String> nodeNames(int count) {
     return nodeNames(1, count);
   }
 
   /**
-   * The names of this number of nodes, from the given number on.
+   * The names of {@code count} consecutive nodes.
    *
-   * @param first number in the name of the first one
+   * @param first number in the name of the first node
    */
   public static List<String> nodeNames(int first, int count) {
     return IntStream.range(first, first + count).mapToObj(n -> "n" + n).toList();

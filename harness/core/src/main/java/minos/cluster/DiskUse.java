@@ -6,16 +6,19 @@ import java.util.Optional;
 import java.util.OptionalLong;
 
 /**
- * What a server has done with the folders that disk faults strike.
+ * What a server has written to the folders that disk faults affect, and what the latest power loss
+ * did to them.
  *
- * @param folders their names, for messages
- * @param written bytes in them that have changed since clients began
- * @param lost those of them that the latest power loss took; empty if they were not counted
- * @param torn bytes at the ends of files that were not fsynced, but that it has kept
+ * @param folders the folder names, for messages
+ * @param written bytes in these folders that have changed since the clients started
+ * @param lost how many of these bytes the power loss discarded; empty if they were not counted
+ * @param torn bytes at the ends of files that survived although they were not fsynced
  * @param unsynced files that have lost bytes, if they are known
- * @param undone files whose creation, renaming or removal it has undone
- * @param blindness what it had to spare, since Minos could not see whether that was synced
- * @param isOnlyPosix whether it has left a state that POSIX allows, but neither ext4 nor XFS
+ * @param undone files whose creation, renaming or removal the power loss undid
+ * @param blindness the data that the power loss had to spare, since Minos could not see whether it
+ *     was synced
+ * @param isOnlyPosix whether the power loss left a state that POSIX allows, but neither ext4 nor
+ *     XFS
  */
 public record DiskUse(
     String folders,
@@ -44,12 +47,12 @@ public record DiskUse(
     this(folders, written, lost, torn, List.of(), List.of(), Optional.empty());
   }
 
-  /** Whether a power loss could have taken anything. */
+  /** Whether a power loss could have discarded any data. */
   public boolean isExposed() {
     return written > 0 && blindness.isEmpty();
   }
 
-  /** Describes it in one line, as evidence. */
+  /** Describes the writes and losses in one line, as evidence. */
   public String describe(String node) {
     String spared = blindness.map(what -> "; Minos had to spare " + what).orElse("");
     if (blindness.isPresent() && unsynced.isEmpty() && undone.isEmpty()) {

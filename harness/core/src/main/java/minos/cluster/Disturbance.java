@@ -6,10 +6,10 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * Disturbs the packets between some nodes and all others, but not those of clients. It works in
- * both directions unless its {@link Trouble#isOneWay() trouble is one-way}.
+ * Disturbs the packets between some nodes and all others, but not client packets. It works in both
+ * directions unless its {@link Trouble#isOneWay() kind is one-way}.
  *
- * @param amounts by node, in the unit of the trouble
+ * @param amounts the strength of the fault by node, in {@link Trouble#unit()}
  */
 public record Disturbance(Trouble trouble, Map<String, Long> amounts) {
   public Disturbance {
@@ -24,8 +24,8 @@ public record Disturbance(Trouble trouble, Map<String, Long> amounts) {
   }
 
   /**
-   * The amount for packets from one node to another: the larger one of both nodes, or that of the
-   * receiver if only one direction is disturbed; 0 for none.
+   * The amount for packets from one node to another: the larger of the two nodes' amounts, or the
+   * receiver's amount if only one direction is disturbed; 0 for none.
    */
   public long on(String source, String target) {
     return trouble.isOneWay()

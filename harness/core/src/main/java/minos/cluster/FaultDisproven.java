@@ -1,8 +1,8 @@
 package minos.cluster;
 
 /**
- * Thrown if healing a fault shows that it did not have its effect. Unlike other failures of a heal,
- * a later attempt does not make up for this one.
+ * Thrown if healing a fault reveals that the fault did not have its effect. Unlike other failures
+ * to heal, a later successful attempt does not cancel this failure.
  */
 public final class FaultDisproven extends FaultNotInjected {
 
@@ -10,7 +10,7 @@ public final class FaultDisproven extends FaultNotInjected {
     super("disproven: " + why);
   }
 
-  /** Whether a failure is of this kind, or was caused by one. */
+  /** Whether a failure or any of its causes is a {@code FaultDisproven}. */
   public static boolean isCauseOf(Throwable failure) {
     Throwable cause = failure.getCause();
     return failure instanceof FaultDisproven || (cause != null && isCauseOf(cause));

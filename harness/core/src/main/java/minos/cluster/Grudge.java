@@ -33,8 +33,8 @@ public record Grudge(Map<String, Set<String>> drops, Manner manner) {
      */
     FLAP,
     /**
-     * The packets are dropped silently, and never sent again: their connections are reset in the
-     * end.
+     * The packets are dropped silently and never retransmitted: their connections are eventually
+     * reset.
      */
     DISCARD
   }
@@ -76,22 +76,22 @@ public record Grudge(Map<String, Set<String>> drops, Manner manner) {
    * Whether a majority of the nodes is fully connected, and has no one-way link to any other node.
    */
   public boolean leavesMajority(Collection<String> nodes) {
-    return nodes.stream().anyMatch(node -> isWhole(heardBothWays(node, nodes), nodes));
+    return nodes.stream().anyMatch(node -> isConnectedMajority(twoWayPeers(node, nodes), nodes));
   }
 
-  private Set<String> heardBothWays(String node, Collection<String> nodes) {
-    Set<String> heard = new TreeSet<>(nodes);
-    heard.removeIf(other -> cuts(other, node) || cuts(node, other));
-    return heard;
+  private Set<String> twoWayPeers(String node, Collection<String> nodes) {
+    Set<String> peers = new TreeSet<>(nodes);
+    peers.removeIf(other -> cuts(other, node) || cuts(node, other));
+    return peers;
   }
 
-  private boolean isWhole(Set<String> island, Collection<String> nodes) {
-    return 2 * island.size() > nodes.size()
-        && island.stream()
+  private boolean isConnectedMajority(Set<String> component, Collection<String> nodes) {
+    return 2 * component.size() > nodes.size()
+        && component.stream()
             .allMatch(node ->
                 nodes.stream()
                     .allMatch(other ->
-                        island.contains(other)
+                        component.contains(other)
                             ? !cuts(node, other) && !cuts(other, node)
                             : cuts(node, other) == cuts(other, node)));
   }

@@ -11,11 +11,11 @@ import minos.time.Durations;
 /**
  * The latency of messages between nodes, without faults, in a network that Minos provides.
  *
- * @param mishaps single messages that are lost, duplicated or delayed instead
+ * @param mishaps the exceptions: individual messages that are lost, duplicated or delayed
  */
 public record Latency(Duration mean, Spread spread, List<Mishap> mishaps) {
   /** The latency of a fast local network; it is too short to matter. */
-  private static final Duration QUIET = Duration.ofMillis(1);
+  private static final Duration LOCAL_NETWORK_LATENCY = Duration.ofMillis(1);
 
   public Latency {
     mishaps = List.copyOf(mishaps);
@@ -26,15 +26,16 @@ public record Latency(Duration mean, Spread spread, List<Mishap> mishaps) {
   }
 
   /**
-   * Creates a network with a constant latency, except for these messages.
+   * Creates a constant latency, with the given messages as exceptions.
    *
-   * @param usual its usual latency; empty for a fast local network
+   * @param usual provides the mean latency; empty for a fast local network
    */
   public static Latency quiet(Optional<Latency> usual, List<Mishap> but) {
-    return new Latency(usual.map(Latency::mean).orElse(QUIET), Spread.CONSTANT, but);
+    return new Latency(
+        usual.map(Latency::mean).orElse(LOCAL_NETWORK_LATENCY), Spread.CONSTANT, but);
   }
 
-  /** A copy in which these messages, instead of the earlier ones, are lost, duplicated or late. */
+  /** A copy with another list of lost, duplicated or late messages. */
   public Latency but(List<Mishap> others) {
     return new Latency(mean, spread, others);
   }

@@ -37,11 +37,11 @@ public final class LogArrivalTimes {
     LogArrivalTimes times = new LogArrivalTimes();
     if (Files.exists(file(log))) {
       for (String line : Files.readAllLines(file(log), StandardCharsets.US_ASCII)) {
-        String[] words = line.split(" ", 2);
+        String[] fields = line.split(" ", 2);
         try {
-          times.microsBySize.put(Long.parseLong(words[1]), Long.parseLong(words[0]));
+          times.microsBySize.put(Long.parseLong(fields[1]), Long.parseLong(fields[0]));
         } catch (NumberFormatException | ArrayIndexOutOfBoundsException e) {
-          break; // The end was never written.
+          break; // The last line is incomplete.
         }
       }
     }
@@ -51,7 +51,7 @@ public final class LogArrivalTimes {
   /**
    * When the log had reached this size, in microseconds since 1970.
    *
-   * @param size in bytes: the end of a line
+   * @param size the byte offset of the end of a line
    */
   public OptionalLong microsAt(long size) {
     var arrived = microsBySize.ceilingEntry(size);
@@ -65,17 +65,19 @@ public final class LogArrivalTimes {
     private long lastMicros;
 
     /**
-     * @param log need not exist
+     * Creates the file of arrival times beside a log.
+     *
+     * @param log the log file, which need not exist
      */
     public Recorder(Path log) throws IOException {
       out = Files.newBufferedWriter(file(log), StandardCharsets.US_ASCII);
     }
 
     /** Records that the log has reached this size; does nothing if it has not grown. */
-    public void reached(long bytes, Instant time) throws IOException {
+    public void recordSize(long bytes, Instant time) throws IOException {
       if (bytes > size) {
         size = bytes;
-        // Several engines and threads may report; a log never arrives backwards.
+        // Several engines and threads may report; keep the arrival times monotonic.
         lastMicros = Math.max(lastMicros, ChronoUnit.MICROS.between(Instant.EPOCH, time));
         out.write(lastMicros + " " + size + "\n");
       }

@@ -12,17 +12,20 @@ import minos.json.JsonTrees;
 public final class LogLineState {
   private LogLineState() {}
 
-  /** What a line says about a server, by the names of {@link ServerLogFormat}; often nothing. */
+  /**
+   * Extracts the server state from a line, keyed by the names in {@link ServerLogFormat}; often
+   * empty.
+   */
   public static Map<String, String> of(ServerLogFormat format, String line) {
     Map<String, String> state = new HashMap<>();
     for (Pattern pattern : format.lines()) {
-      Matcher found = pattern.matcher(line);
-      if (state.isEmpty() && found.find()) {
+      Matcher matcher = pattern.matcher(line);
+      if (state.isEmpty() && matcher.find()) {
         pattern
             .namedGroups()
             .keySet()
             .forEach(name -> {
-              String value = found.group(name);
+              String value = matcher.group(name);
               if (value != null) {
                 state.put(name, value);
               }
@@ -35,7 +38,9 @@ public final class LogLineState {
     return state;
   }
 
-  /** Whether a line is worth parsing as JSON, which is slow. Escapes may hide a name. */
+  /**
+   * Whether a line is worth parsing as JSON, which is slow. Escape sequences may hide a field name.
+   */
   public static boolean mayHaveField(ServerLogFormat format, String line) {
     if (format.fields().isEmpty() || line.indexOf('{') < 0) {
       return false;
@@ -51,7 +56,7 @@ public final class LogLineState {
   }
 
   private static void addFields(ServerLogFormat format, String json, Map<String, String> state) {
-    // Other lines of the log, and the last one of a killed server, are no JSON.
+    // Some log lines are not JSON, including the last line of a killed server.
     JsonNode root = JsonTrees.tryParse(json).orElseGet(JsonTrees::object);
     format
         .fields()
@@ -63,7 +68,7 @@ public final class LogLineState {
         });
   }
 
-  /** A part of the state that is a number. */
+  /** Reads a numeric field of the state. */
   public static Optional<Long> number(Map<String, String> state, String name) {
     return Optional.ofNullable(state.get(name))
         .filter(text -> text.matches("\\d{1,18}"))

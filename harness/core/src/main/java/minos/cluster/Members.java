@@ -9,10 +9,10 @@ public interface Members {
   SortedSet<String> voters() throws FaultNotInjected;
 
   /**
-   * Requests several changes at the same time, each by another administrator. Returns when all have
-   * a response or a timeout.
+   * Requests several changes concurrently, each from a different administrator. Returns when all
+   * have a response or a timeout.
    *
-   * @return the outcome of each request, in order, in words
+   * @return a description of each request's outcome, in order
    */
   List<String> ask(List<Wish> wishes) throws FaultNotInjected;
 
@@ -25,8 +25,8 @@ public interface Members {
   }
 
   /**
-   * The nodes of a cluster that should be members: those of one role, and its spares that have
-   * joined.
+   * The nodes that should be members: the nodes of one role, and the spares that have joined that
+   * role.
    */
   default List<String> expected(List<String> nodes) {
     return nodes;

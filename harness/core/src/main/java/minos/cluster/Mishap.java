@@ -9,11 +9,12 @@ import java.util.stream.Collectors;
 /**
  * A message between nodes that was lost, duplicated or late, in a network that Minos provides.
  *
- * @param number of the message among those from this source to this target, from 1
+ * @param number the message's sequence number on this link, starting at 1
  * @param lateMicros additional delay of each copy; empty if the message is lost
  */
 public record Mishap(String source, String target, long number, List<Long> lateMicros) {
-  private static final Pattern FORM = Pattern.compile("(\\S+) to (\\S+), (\\d{1,18}): (.+)");
+  private static final Pattern LABEL_PATTERN =
+      Pattern.compile("(\\S+) to (\\S+), (\\d{1,18}): (.+)");
   private static final String LOST = "lost";
   private static final String UNIT = " us";
   private static final String AND = " and ";
@@ -28,7 +29,7 @@ public record Mishap(String source, String target, long number, List<Long> lateM
    * @throws IllegalArgumentException with one clear line if it is not a mishap
    */
   public static Mishap parse(String text) {
-    Matcher parts = FORM.matcher(text);
+    Matcher parts = LABEL_PATTERN.matcher(text);
     if (!parts.matches() || !parts.group(4).matches("lost|\\d{1,18} us( and \\d{1,18} us)*")) {
       throw new IllegalArgumentException(
           "'"

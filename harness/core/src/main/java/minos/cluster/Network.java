@@ -11,7 +11,7 @@ public interface Network {
   Evidence drop(Grudge grudge) throws FaultNotInjected;
 
   /**
-   * Ends the partition. Changes only rules of Minos.
+   * Ends the partition. Changes only rules that Minos has added.
    *
    * @return numbers of dropped packets, and proof that all nodes reach one another
    */
@@ -20,17 +20,17 @@ public interface Network {
   /**
    * Disturbs packets, in addition to any partition; replaces an earlier disturbance.
    *
-   * @return measurements of its effect, and how it is made
-   * @throws FaultNotInjected if it is not available here, or had no measurable effect
+   * @return measurements of the effect, and the mechanism used
+   * @throws FaultNotInjected if the disturbance is not available here, or had no measurable effect
    */
   default Evidence disturb(Disturbance disturbance) throws FaultNotInjected {
     throw new FaultNotInjected("this network does not support packet faults: " + disturbance);
   }
 
   /**
-   * Ends the disturbance. Changes only rules of Minos.
+   * Ends the disturbance. Changes only rules that Minos has added.
    *
-   * @return its effect, and proof that it has ended
+   * @return the effect of the disturbance, and proof that it has ended
    */
   default Evidence calm() throws FaultNotInjected {
     return Evidence.of("this network has no packet faults");

@@ -24,37 +24,39 @@ public interface Node {
 
   /** Stops the process gracefully (SIGTERM). Returns when it has ended. */
   default void stop() throws FaultNotInjected {
-    throw cannot("be stopped gracefully");
+    throw unsupported("be stopped gracefully");
   }
 
   /** Kills the process and never restarts it: its state is LOST from now on. */
   default void killForGood() throws FaultNotInjected {
-    throw cannot("be killed for good");
+    throw unsupported("be killed for good");
   }
 
-  /** Deletes its pod; {@link #start} brings another with the same data, and a new address. */
+  /**
+   * Deletes the node's pod; {@link #start} creates another with the same data and a new address.
+   */
   default void deletePod() throws FaultNotInjected {
-    throw cannot("have its pod deleted");
+    throw unsupported("have its pod deleted");
   }
 
   /** The clocks of the node. */
   default NodeClock clock() throws FaultNotInjected {
-    throw cannot("have its clocks set");
+    throw unsupported("have its clocks set");
   }
 
   /** Injects faults inside the node's own process. */
   default Saboteur saboteur() throws FaultNotInjected {
-    throw cannot("have faults injected inside its process");
+    throw unsupported("have faults injected inside its process");
   }
 
-  /** Empty if nothing watches its system calls. */
+  /** Injects faults at the node's system calls; empty if they are not supervised. */
   default Optional<SystemCalls> systemCalls() {
     return Optional.empty();
   }
 
   /** The files of the node, while its process is down. */
   default StoredFiles files() throws FaultNotInjected {
-    throw cannot("have its files corrupted");
+    throw unsupported("have its files corrupted");
   }
 
   /** Whether a file of that kind exists; also while the process is running. */
@@ -63,14 +65,14 @@ public interface Node {
   }
 
   default Resources resources() throws FaultNotInjected {
-    throw cannot("have its CPU or memory limited");
+    throw unsupported("have its CPU or memory limited");
   }
 
   /**
-   * Keeps a running node from syncing until {@link #losePower}, so that several can lose their
+   * Keeps a running node from syncing until {@link #losePower}, so that several nodes can lose
    * power as if at one instant.
    *
-   * @return whether it has paused the node, and wants it resumed once all others are prepared
+   * @return whether the node is now paused, and must be resumed once all others are prepared
    */
   default boolean preparePowerLoss() throws FaultNotInjected {
     return false;
@@ -78,7 +80,7 @@ public interface Node {
 
   /** Simulates a power loss: kills the process, and loses all writes not yet fsynced. */
   default void losePower() throws FaultNotInjected {
-    throw cannot("simulate a power loss");
+    throw unsupported("simulate a power loss");
   }
 
   /** Simulates a power loss that keeps a part of the writes not yet fsynced. */
@@ -95,8 +97,8 @@ public interface Node {
   }
 
   /**
-   * Whether kills and pauses are known to hit the process that clients talk to. Not so for a
-   * program with unknown ports, which may be anything.
+   * Whether kills and pauses are known to hit the process that clients talk to. False for a program
+   * with unknown ports, which may not be the server.
    */
   default boolean isKnownToServe() {
     return true;
@@ -116,12 +118,12 @@ public interface Node {
   }
 
   /**
-   * Passes each line of its standard output and error to a listener, on any thread, from its first
-   * start on and over all restarts. There is only one listener.
+   * Passes each line of the node's stdout and stderr to a listener, on any thread, from the first
+   * start and across restarts. There is only one listener.
    */
   default void followOutput(Consumer<String> listener) {}
 
-  /** The stacks of its threads; empty if they cannot be had. This may end the process. */
+  /** Returns a thread dump; empty if none is available. This may end the process. */
   default String dumpStacks() throws FaultNotInjected {
     return "";
   }
@@ -131,7 +133,7 @@ public interface Node {
     return "";
   }
 
-  private FaultNotInjected cannot(String what) {
+  private FaultNotInjected unsupported(String what) {
     return new FaultNotInjected(name() + " cannot " + what);
   }
 

@@ -6,8 +6,8 @@ package minos.cluster;
  */
 public interface NodeClock {
   /**
-   * With the name of a node, the field of {@link Cluster#description} that says by how many
-   * milliseconds its machine was ahead of this one at the start.
+   * Followed by a node name, the field of {@link Cluster#description} that holds how many
+   * milliseconds the node's machine was ahead of this machine at the start.
    */
   String OFFSET_FIELD = "clock-offset-";
 

@@ -15,11 +15,11 @@ public record NodeRole(
     String name, List<String> nodes, Use use, boolean servesClients, boolean hasLeader) {
   /** What a run does with the nodes. */
   public enum Use {
-    /** They are started, and hit by faults. */
+    /** The nodes are started, and are targets of faults. */
     SERVER,
-    /** They are started, but never hit. */
+    /** The nodes are started, but are never targets of faults. */
     HELPER,
-    /** They are started only when a fault lets them join. */
+    /** The nodes are started only when a fault makes them join. */
     SPARE;
 
     public String label() {
@@ -27,7 +27,7 @@ public record NodeRole(
     }
   }
 
-  public boolean isHit() {
+  public boolean isFaultTarget() {
     return use == Use.SERVER && !nodes.isEmpty();
   }
 }

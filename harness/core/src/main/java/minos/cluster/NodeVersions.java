@@ -24,7 +24,7 @@ public interface NodeVersions {
   /**
    * Waits until a started node serves requests.
    *
-   * @throws FaultNotInjected with its last output if it does not
+   * @throws FaultNotInjected with the node's last output, if it does not serve
    */
   void awaitService(Node node) throws FaultNotInjected;
 

@@ -6,10 +6,10 @@ import java.util.Set;
 /**
  * A violation that a run found, to be compared with the known bugs of the store.
  *
- * @param workload that clients performed
- * @param anomalies names of all contradictions in the history, such as {@code stale read}; without
- *     any, those of the other findings
- * @param reasons for the verdict, as sentences
+ * @param workload name of the workload
+ * @param anomalies names of all anomalies in the history, such as {@code stale read}; if there are
+ *     none, the names of the other findings
+ * @param reasons the reasons for the verdict, as sentences
  * @param faults kinds of faults that took effect
  */
 public record ObservedViolation(

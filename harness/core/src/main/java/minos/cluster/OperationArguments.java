@@ -7,16 +7,16 @@ import org.jspecify.annotations.Nullable;
 /** Reads the key and the arguments of an operation for a client, and checks their types. */
 public final class OperationArguments {
   /** The key for operations that name no key. */
-  private static final String ONLY_KEY = "the-object";
+  private static final String DEFAULT_KEY = "the-object";
 
   private OperationArguments() {}
 
   public static String key(Op op) {
-    return op.key() == null ? ONLY_KEY : op.key().toString();
+    return op.key() == null ? DEFAULT_KEY : op.key().toString();
   }
 
-  /** Returns the value as text; it must be a whole number, unless it is ballast. */
-  public static String text(Op op) {
+  /** Returns the value as a string; it must be an integer, unless it is ballast. */
+  public static String stringValue(Op op) {
     if (op.extra().containsKey(Client.BALLAST)) {
       return String.valueOf(op.value());
     }
@@ -24,7 +24,9 @@ public final class OperationArguments {
   }
 
   /**
-   * @throws IllegalArgumentException if the value is not a whole number
+   * Returns a value as an integer.
+   *
+   * @throws IllegalArgumentException if the value is not an integer
    */
   public static long number(Op op, @Nullable Object value) {
     if (value instanceof Long number) {

@@ -6,12 +6,12 @@ import java.util.stream.Stream;
 
 /** Which states a power loss of a plain process may leave. */
 public enum PowerLossRule {
-  /** Those that ext4 or XFS can leave. */
+  /** The states that ext4 or XFS can leave. */
   LINUX,
-  /** Also some that only POSIX allows, such as a synced file without its name. */
+  /** Also some states that only POSIX allows, such as a synced file without its directory entry. */
   POSIX;
 
-  /** As in {@code --set power-loss=posix}. */
+  /** The name of the setting, as in {@code --set power-loss=posix}. */
   public static final String SETTING = "power-loss";
 
   public String label() {
@@ -23,7 +23,7 @@ public enum PowerLossRule {
    *
    * @throws IllegalArgumentException with one clear line if there is no such rule
    */
-  public static PowerLossRule in(Map<String, String> settings) {
+  public static PowerLossRule fromSettings(Map<String, String> settings) {
     String label = settings.getOrDefault(SETTING, LINUX.label());
     return Stream.of(values())
         .filter(rule -> rule.label().equals(label))

@@ -16,7 +16,7 @@ public interface Resources {
   /**
    * Limits the memory of the node.
    *
-   * @param bytes above current use; negative for no limit
+   * @param bytes the headroom above current use; negative for no limit
    * @return the limit as reported by the node's operating system
    */
   Evidence limitMemory(long bytes) throws FaultNotInjected;

@@ -9,19 +9,19 @@ import java.util.SequencedMap;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
-/** The roles of a cluster. Its nodes are numbered through all of them, in their order. */
+/** The roles of a cluster. Nodes are numbered consecutively across the roles, in order. */
 public record Roles(List<NodeRole> all) {
-  /** The roles of a store whose nodes are all alike, as far as its nodes are not known yet. */
+  /** The roles of a store whose nodes are all alike, before the nodes are known. */
   public static final Roles NONE = new Roles(List.of());
 
-  /** One role without a name. */
-  public static Roles alike(List<String> nodes) {
+  /** Puts all nodes in one unnamed role. */
+  public static Roles singleRole(List<String> nodes) {
     return new Roles(List.of(new NodeRole("", nodes, NodeRole.Use.SERVER, true, true)));
   }
 
-  /** These roles, or if there are none, one for all nodes. */
-  public Roles orAlike(List<String> nodes) {
-    return all.isEmpty() ? alike(nodes) : this;
+  /** These roles or, if there are none, one unnamed role with all nodes. */
+  public Roles orSingleRole(List<String> nodes) {
+    return all.isEmpty() ? singleRole(nodes) : this;
   }
 
   public boolean areNamed() {
@@ -32,7 +32,7 @@ public record Roles(List<NodeRole> all) {
     return all.stream().filter(role -> role.name().equals(name)).findFirst();
   }
 
-  public NodeRole of(String node) {
+  public NodeRole roleOf(String node) {
     return all.stream()
         .filter(role -> role.nodes().contains(node))
         .findFirst()
@@ -40,7 +40,7 @@ public record Roles(List<NodeRole> all) {
   }
 
   /** A copy in which a node has left its role for another. */
-  public Roles moving(String node, String to) {
+  public Roles withNodeMoved(String node, String to) {
     return new Roles(
         all.stream()
             .map(role -> {
@@ -60,15 +60,17 @@ public record Roles(List<NodeRole> all) {
   }
 
   /** The roles that faults hit. */
-  public List<NodeRole> hit() {
-    return all.stream().filter(NodeRole::isHit).toList();
+  public List<NodeRole> faultTargets() {
+    return all.stream().filter(NodeRole::isFaultTarget).toList();
   }
 
-  /** The role whose leader a run follows; if possible one that faults hit and clients talk to. */
+  /**
+   * The role whose leader a run tracks; if possible a role that faults target and clients talk to.
+   */
   public NodeRole main() {
     return all.stream()
         .min(
-            Comparator.comparing((NodeRole role) -> !role.isHit())
+            Comparator.comparing((NodeRole role) -> !role.isFaultTarget())
                 .thenComparing(role -> !role.hasLeader())
                 .thenComparing(role -> !role.servesClients()))
         .orElseThrow();
@@ -96,8 +98,8 @@ public record Roles(List<NodeRole> all) {
     return counts;
   }
 
-  /** Such as {@code etcd n1 n2 n3 · db n4 n5 · proxy n6 (helper)}. */
-  public String inWords() {
+  /** Describes the roles: {@code etcd n1 n2 n3 · db n4 n5 · proxy n6 (helper)}. */
+  public String describe() {
     return all.stream()
         .filter(role -> !role.nodes().isEmpty())
         .map(role ->

@@ -6,7 +6,7 @@ public interface Saboteur {
    * Executes a command: {@code crash POINT}, {@code slow MILLIS}, {@code full}, {@code fail},
    * {@code none}, {@code report}.
    *
-   * @return its state after that
+   * @return the state of the node's faults after the command
    */
   Report obey(String order) throws FaultNotInjected;
 
@@ -20,7 +20,7 @@ public interface Saboteur {
     return obey("slow " + millis);
   }
 
-  /** Makes its disk full. */
+  /** Makes the node's disk full. */
   default Report fillDisk() throws FaultNotInjected {
     return obey("full");
   }

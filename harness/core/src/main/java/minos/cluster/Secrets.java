@@ -18,24 +18,25 @@ public final class Secrets {
   public static final Secrets NONE = new Secrets(List.of());
 
   /**
-   * A shorter secret, such as {@code pw}, is masked only as a whole word: it is part of too many
-   * others. The client of MySQL takes it without a space, as {@code -ppw}.
+   * A shorter secret, such as {@code pw}, is masked only as a whole word, since it occurs inside
+   * too many other words. The exception is {@code -ppw}: the MySQL client takes a password without
+   * a space.
    */
-  private static final int DISTINCT_LENGTH = 8;
+  private static final int SUBSTRING_LENGTH_MIN = 8;
 
   /**
-   * Messages quote only the beginning of a long answer; this much of a secret is recognized at its
-   * end.
+   * Messages quote only the beginning of a long answer; a secret that is cut off there is
+   * recognized if this many characters remain.
    */
-  private static final int CUT_OFF_LENGTH = 5;
+  private static final int PREFIX_LENGTH_MIN = 5;
 
   private final List<String> forms;
 
-  /** The same in UTF-8, with a character for each byte. */
+  /** The forms of the secrets in UTF-8, with one character for each byte. */
   private final List<String> byteForms;
 
-  private final Optional<Pattern> inTexts;
-  private final Optional<Pattern> inBytes;
+  private final Optional<Pattern> stringPattern;
+  private final Optional<Pattern> bytePattern;
 
   public Secrets(Collection<String> values) {
     this.forms =
@@ -45,13 +46,13 @@ public final class Secrets {
             .distinct()
             .sorted(Comparator.comparingInt(String::length).reversed())
             .toList();
-    this.inTexts = pattern(forms.stream());
+    this.stringPattern = pattern(forms.stream());
     this.byteForms =
         forms.stream()
             .map(form ->
                 new String(form.getBytes(StandardCharsets.UTF_8), StandardCharsets.ISO_8859_1))
             .toList();
-    this.inBytes = pattern(byteForms.stream());
+    this.bytePattern = pattern(byteForms.stream());
   }
 
   /** The ways in which servers, URLs, JSON and YAML write a value. */
@@ -67,35 +68,37 @@ public final class Secrets {
   }
 
   private static Optional<Pattern> pattern(Stream<String> forms) {
-    String any =
+    String alternatives =
         forms
             .map(form ->
-                form.length() < DISTINCT_LENGTH
+                form.length() < SUBSTRING_LENGTH_MIN
                     ? "(?:(?<![A-Za-z0-9])|(?<= -p))" + Pattern.quote(form) + "(?![A-Za-z0-9])"
                     : Pattern.quote(form))
             .collect(Collectors.joining("|"));
-    return any.isEmpty() ? Optional.empty() : Optional.of(Pattern.compile(any));
+    return alternatives.isEmpty() ? Optional.empty() : Optional.of(Pattern.compile(alternatives));
   }
 
   public boolean isEmpty() {
-    return inTexts.isEmpty();
+    return stringPattern.isEmpty();
   }
 
   /** Replaces each secret in a text with {@code ***}. */
   public String mask(String text) {
-    String masked = inTexts.map(secret -> secret.matcher(text).replaceAll("***")).orElse(text);
+    String masked =
+        stringPattern.map(secret -> secret.matcher(text).replaceAll("***")).orElse(text);
     for (String form : forms) {
-      masked = form.length() < DISTINCT_LENGTH ? masked : withoutCutOff(masked, form);
+      masked = form.length() < SUBSTRING_LENGTH_MIN ? masked : maskTruncated(masked, form);
     }
     return masked;
   }
 
   /**
-   * Masks the beginning of a secret where a quotation ends: at the end of the text, or of a clause.
+   * Masks a prefix of a secret where a quotation is cut off: at the end of the string or of a
+   * clause.
    */
-  private static String withoutCutOff(String text, String secret) {
-    String begin = secret.substring(0, CUT_OFF_LENGTH);
-    for (int from = text.indexOf(begin); from >= 0; from = text.indexOf(begin, from + 1)) {
+  private static String maskTruncated(String text, String secret) {
+    String prefix = secret.substring(0, PREFIX_LENGTH_MIN);
+    for (int from = text.indexOf(prefix); from >= 0; from = text.indexOf(prefix, from + 1)) {
       int to = from;
       while (to < text.length()
           && to - from < secret.length()
@@ -103,24 +106,24 @@ public final class Secrets {
         to++;
       }
       if (to == text.length() || ".;".indexOf(text.charAt(to)) >= 0) {
-        return text.substring(0, from) + "***" + withoutCutOff(text.substring(to), secret);
+        return text.substring(0, from) + "***" + maskTruncated(text.substring(to), secret);
       }
     }
     return text;
   }
 
   /**
-   * Overwrites each secret among the first bytes of an array with stars; all else stays in its
-   * place.
+   * Overwrites each secret in the first {@code length} bytes with asterisks; all other bytes keep
+   * their positions.
    *
-   * @return whether there was one
+   * @return whether a secret was found
    */
   public boolean maskInPlace(byte[] bytes, int length) {
     String text = new String(bytes, 0, length, StandardCharsets.ISO_8859_1);
     boolean hasFound = false;
     for (String form : byteForms) {
-      // The pattern only confirms a place, since searching with it is slow.
-      Matcher secret = inBytes.orElseThrow().matcher(text).useTransparentBounds(true);
+      // The pattern only confirms a candidate position, since searching with it is slow.
+      Matcher secret = bytePattern.orElseThrow().matcher(text).useTransparentBounds(true);
       for (int at = text.indexOf(form); at >= 0; at = text.indexOf(form, at + 1)) {
         if (secret.region(at, length).lookingAt()) {
           Arrays.fill(bytes, at, secret.end(), (byte) '*');

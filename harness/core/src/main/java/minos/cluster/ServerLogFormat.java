@@ -5,12 +5,12 @@ import java.util.Map;
 import java.util.regex.Pattern;
 
 /**
- * Where the lines of a server's log state its term, its role and its commit index. The names of
- * groups and fields are {@link #NODE}, {@link #TERM}, {@link #ROLE} and {@link #COMMIT}; a line may
- * have only some of them.
+ * Where to find the term, the role and the commit index in the lines of a server's log. The names
+ * of groups and fields are {@link #NODE}, {@link #TERM}, {@link #ROLE} and {@link #COMMIT}; a line
+ * may have only some of them.
  *
- * @param lines regular expressions with groups of these names; the first one that is found counts
- * @param fields of JSON lines, by these names; slashes lead to nested fields
+ * @param lines regular expressions with groups of these names; the first that matches is used
+ * @param fields maps these names to fields of JSON lines; slashes separate nested fields
  * @param leader matches the role of a leader
  */
 public record ServerLogFormat(List<Pattern> lines, Map<String, String> fields, Pattern leader) {
@@ -21,7 +21,7 @@ public record ServerLogFormat(List<Pattern> lines, Map<String, String> fields, P
   public static final String ROLE = "role";
   public static final String COMMIT = "commit";
 
-  /** All names. */
+  /** All names of groups and fields. */
   public static final List<String> NAMES = List.of(NODE, TERM, ROLE, COMMIT);
 
   /** Whether lines state the role of a server, so that they show who leads. */

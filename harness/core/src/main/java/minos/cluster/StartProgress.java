@@ -7,12 +7,14 @@ public interface StartProgress {
   StartProgress NONE = (step, share) -> {};
 
   /**
+   * Reports progress.
+   *
    * @param step the current step: {@code building image minos-node}
    * @param share progress of the step, such as {@code 3 of 9}; empty if unknown
    */
   void at(String step, String share);
 
-  /** Receives a line that must stay visible, whereas the next step may replace a step. */
+  /** Receives a line that must stay visible, unlike a step, which the next step may overwrite. */
   default void notice(String what) {
     at(what, "");
   }

@@ -3,8 +3,8 @@ package minos.cluster;
 /** How a description lets Minos ask one node for its own state, by {@link Client#STATE}. */
 public enum StateRequest {
   NONE,
-  /** By one answer, such as an index or a hash. */
+  /** One request returns a summary of the state, such as an index or a hash. */
   WHOLE,
-  /** By a local read of each key. */
+  /** Each key is read locally. */
   BY_KEY
 }

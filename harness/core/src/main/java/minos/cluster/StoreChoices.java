@@ -3,11 +3,10 @@ package minos.cluster;
 import java.util.Map;
 
 /**
- * What the user has chosen among the possibilities of a store.
+ * The user's choices among the variants of a store.
  *
  * @param variables values by name, as in {@code --var sync=never}
- * @param counts numbers of nodes by role; the empty name stands for the first role that clients
- *     talk to
+ * @param counts numbers of nodes by role; the empty name means the first role that clients talk to
  */
 public record StoreChoices(Map<String, String> variables, Map<String, Integer> counts) {
   public static final StoreChoices NONE = new StoreChoices(Map.of(), Map.of());

@@ -11,7 +11,7 @@ import java.util.Set;
 public record StoreEvent(Kind kind, String node) {
   /** The kinds of events. */
   public enum Kind {
-    /** A node has begun to lead. */
+    /** A node has become leader. */
     LEADER,
     /** A node has logged a line about a vote. */
     VOTE,
@@ -23,7 +23,7 @@ public record StoreEvent(Kind kind, String node) {
     HEAL,
     /** A node has logged a line that the store description names. */
     LOG_LINE,
-    /** Ballast has begun to flow. */
+    /** The ballast load has started. */
     BALLAST,
     /** A node has taken a snapshot. */
     SNAPSHOT,
@@ -34,7 +34,7 @@ public record StoreEvent(Kind kind, String node) {
     /** A node has removed old data. */
     COMPACTION;
 
-    /** What a store does only when it has enough data. */
+    /** Events that occur only once a store has enough data. */
     public static final Set<Kind> MAINTENANCE =
         Set.of(SNAPSHOT, SNAPSHOT_INSTALL, LOG_ROLL, COMPACTION);
 

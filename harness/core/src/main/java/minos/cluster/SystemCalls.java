@@ -9,11 +9,15 @@ import java.util.function.BooleanSupplier;
 /** Injects faults at the system calls of a node. */
 public interface SystemCalls {
   /**
-   * @param file of the call, within the data folder
+   * A system call that a fault has hit.
+   *
+   * @param file the file that the call accessed, within the data folder
    */
   record Hit(CallPoint point, String file) {}
 
-  /** Data that a real disk could lose, but that a power loss of plain processes leaves. */
+  /**
+   * Data that a real disk could lose, but that survives a simulated power loss of plain processes.
+   */
   enum Spared {
     ASYNCHRONOUS_IO("what is written with io_uring or AIO", "let the store use ordinary calls"),
     UNREADABLE_CALLS(
@@ -30,41 +34,41 @@ public interface SystemCalls {
     FOLDER_RENAME("some renames of folders, or between folders", "review that code"),
     FAILED_SYNC("the data of a failed fsync", "review that code");
 
-    private final String what;
+    private final String description;
     private final String remedy;
 
-    Spared(String what, String remedy) {
-      this.what = what;
+    Spared(String description, String remedy) {
+      this.description = description;
       this.remedy = remedy;
     }
 
-    public String what() {
-      return what;
+    public String description() {
+      return description;
     }
 
     public String remedy() {
       return remedy;
     }
 
-    /** Whether a power loss that has spared it is not effective. */
+    /** Whether a power loss that spared such data counts as ineffective. */
     public boolean mayHideMissingSync() {
       return this != FOLDER_RENAME && this != FAILED_SYNC;
     }
   }
 
   /**
-   * Numbers of kinds of calls, on the whole cluster.
+   * How many kinds of calls were seen and hit, in the whole cluster.
    *
-   * @param spared what these calls have had of it
+   * @param spared the kinds of data in these calls that a power loss spares
    */
   record Kinds(int seen, int hit, Set<Spared> spared) {
     public static final Kinds NONE = new Kinds(0, 0, Set.of());
 
-    /** All nodes of a cluster count together, so any of them has the numbers. */
+    /** Reads the counts from any one node, since all nodes of a cluster share them. */
     public static Kinds of(List<Node> nodes) {
       return nodes.stream()
           .flatMap(node -> node.systemCalls().stream())
-          .map(SystemCalls::kinds)
+          .map(SystemCalls::kindCounts)
           .findFirst()
           .orElse(NONE);
     }
@@ -82,7 +86,7 @@ public interface SystemCalls {
    * Does what the fault says at the call that {@link #await} has returned: kills the node, fails
    * the call, or keeps holding it.
    */
-  void strike() throws FaultNotInjected;
+  void injectAt() throws FaultNotInjected;
 
   /**
    * Sets whether the node leads a cluster that serves clients. Its calls are then routine, and not
@@ -96,7 +100,7 @@ public interface SystemCalls {
   /** Lets a held thread go on. */
   void release();
 
-  Kinds kinds();
+  Kinds kindCounts();
 
   /** Counts hits in a map that other runs use, too. */
   default void countHitsIn(Map<String, Integer> shared) {}

@@ -38,8 +38,8 @@ public interface SystemUnderTest extends ClientRouting, StoreVariants, Plantable
   }
 
   /**
-   * Whether several of its clusters can run on one machine at the same time, which those with fixed
-   * ports cannot.
+   * Whether several clusters of the system can run on one machine at the same time; fixed ports
+   * prevent this.
    */
   default boolean runsSideBySide(World world) {
     return true;
@@ -51,7 +51,7 @@ public interface SystemUnderTest extends ClientRouting, StoreVariants, Plantable
    * started. Called only if the system is available; takes at most seconds.
    */
   default Map<Capability, String> lacks(World world) {
-    return Capabilities.lacksWithoutHelp(name());
+    return Capabilities.missingByDefault(name());
   }
 
   /**
@@ -131,9 +131,9 @@ public interface SystemUnderTest extends ClientRouting, StoreVariants, Plantable
   }
 
   /**
-   * The workloads that the system supports, if it does not support this one; otherwise empty.
+   * Checks whether the system supports a workload.
    *
-   * @return the workloads that it supports, for the user; empty if this one is among them
+   * @return empty if it does; otherwise the supported workloads, for the user
    */
   default Optional<String> refuses(String workload) {
     return Optional.empty();
@@ -148,8 +148,8 @@ public interface SystemUnderTest extends ClientRouting, StoreVariants, Plantable
   }
 
   /**
-   * The checks that replace those of a workload because the store promises less, as {@code
-   * --checks} takes them; usually none.
+   * The checks that replace a workload's checks because the store promises less, in the syntax of
+   * {@code --checks}; usually none.
    */
   default Optional<String> promisedChecks(String workload) {
     return Optional.empty();
@@ -180,8 +180,8 @@ public interface SystemUnderTest extends ClientRouting, StoreVariants, Plantable
   String summary();
 
   /**
-   * The name of the store in reports: that of the user's program, if the user provides and names
-   * one.
+   * The name of the store in reports; the name of the user's program, if the user provides and
+   * names one.
    */
   default String storeName() {
     return name();
@@ -193,10 +193,10 @@ public interface SystemUnderTest extends ClientRouting, StoreVariants, Plantable
   }
 
   /**
-   * Returns this system with the program of the user, which may change what it supports.
+   * Returns this system with the user's program, which may change what the system supports.
    *
-   * @param program words of {@code --program}; empty if the user provides no program
-   * @throws IllegalArgumentException with one clear line for the user if it is not a valid program
+   * @param program the command line from {@code --program}; empty if the user provides no program
+   * @throws IllegalArgumentException with one clear line for the user if the program is not valid
    */
   default SystemUnderTest bringing(List<String> program) {
     return this;
@@ -237,11 +237,11 @@ public interface SystemUnderTest extends ClientRouting, StoreVariants, Plantable
    * @param seed random seed
    * @param workload name of the workload; empty if unknown
    * @param needs capabilities that the faults of the run need; others need not be prepared
-   * @param watched whether it checks its own invariants, if it can
+   * @param watched whether the system checks its own invariants, if it can
    * @param keep whether to keep the cluster when it is closed
    * @param logs folder for the output of nodes that do not start; empty for none
    * @param progress receives the progress of the start
-   * @param settings of the workload, by name
+   * @param settings the workload's settings, by name
    */
   record Setup(
       String run,

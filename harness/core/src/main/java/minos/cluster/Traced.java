@@ -21,7 +21,7 @@ public sealed interface Traced {
   /**
    * A node logged an event.
    *
-   * @param line JSON
+   * @param line the event as JSON
    */
   record Noted(long nanos, String node, String line) implements Traced {}
 }

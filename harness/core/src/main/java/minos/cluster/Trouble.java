@@ -56,12 +56,12 @@ public enum Trouble {
     return this == HALF_OPEN || this == HOLD;
   }
 
-  /** The least random amount. */
+  /** The minimum of a randomly chosen amount. */
   public long least() {
     return least;
   }
 
-  /** The largest random amount. */
+  /** The maximum of a randomly chosen amount. */
   public long most() {
     return most;
   }

@@ -9,7 +9,7 @@ import java.util.TreeMap;
  * violation, so it must not count as an ordinary failure.
  */
 public final class UnreadableAnswerException extends IOException {
-  /** The field of a completion that follows such an answer. */
+  /** The field that marks the completion of an operation with such an answer. */
   public static final String FIELD = "unreadable";
 
   public UnreadableAnswerException(String message) {

@@ -3,7 +3,10 @@ package minos.cluster;
 import java.util.Locale;
 import java.util.Set;
 
-/** Where nodes run, in the order in which Minos chooses. Code asks for its properties. */
+/**
+ * Where nodes run, in Minos's order of preference. Code tests the properties of a world, not its
+ * identity.
+ */
 public enum World {
   /** Nodes run as processes in containers, in real time. */
   DOCKER("a Docker engine answers", Property.IMAGES, Property.OUTLIVES_MINOS, Property.JOURNAL),
@@ -43,7 +46,7 @@ public enum World {
     return name().toLowerCase(Locale.ROOT);
   }
 
-  /** Why a run takes place here if nothing else decides, in a few words. */
+  /** A few words that explain why a run uses this world by default. */
   public String summary() {
     return summary;
   }
@@ -58,7 +61,7 @@ public enum World {
     return properties.contains(Property.IMAGES);
   }
 
-  /** Whether faults are outside Minos, so that a run has to heal them however it ends. */
+  /** Whether faults outlive the Minos process, so that a run has to heal them however it ends. */
   public boolean outlivesMinos() {
     return properties.contains(Property.OUTLIVES_MINOS);
   }
@@ -73,7 +76,7 @@ public enum World {
     return properties.contains(Property.JOURNAL);
   }
 
-  /** Whether runs change other machines, so that Minos never chooses it by itself. */
+  /** Whether runs change other machines, so that Minos never chooses this world automatically. */
   public boolean isRemote() {
     return properties.contains(Property.REMOTE);
   }

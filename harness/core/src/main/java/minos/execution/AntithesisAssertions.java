@@ -27,11 +27,11 @@ final class AntithesisAssertions {
 
   private final Predicate<NodeLogs.Line> isExcused;
 
-  /** All by their message, which identifies an assertion. */
+  /** The failed assertions by message, which identifies an assertion. */
   private final Map<String, Finding> failed = new TreeMap<>();
 
   private final Set<String> mustHoldOnce = new TreeSet<>();
-  private final Set<String> held = new HashSet<>();
+  private final Set<String> heldOnce = new HashSet<>();
 
   AntithesisAssertions(Predicate<NodeLogs.Line> isExcused) {
     this.isExcused = isExcused;
@@ -61,7 +61,7 @@ final class AntithesisAssertions {
     // 'reachable' and 'unreachable' differ only in whether they must be hit.
     boolean holds = type.equals("reachability") ? mustHit : assertion.path("condition").asBoolean();
     if (holds) {
-      held.add(message);
+      heldOnce.add(message);
     } else if (!type.equals("sometimes") && !isExcused.test(line)) {
       String sentence = "An assertion has failed at %s: %s.".formatted(line.node(), message);
       failed.putIfAbsent(
@@ -83,7 +83,7 @@ final class AntithesisAssertions {
 
   Stream<NotTested> notTested() {
     return mustHoldOnce.stream()
-        .filter(message -> !held.contains(message) && !failed.containsKey(message))
+        .filter(message -> !heldOnce.contains(message) && !failed.containsKey(message))
         .map(message ->
             new NotTested(
                 NotTested.Kind.OPERATIONS,

@@ -42,7 +42,7 @@ final class CheckPhase {
   private final RunListener listener;
   private final TimedCheck check;
   private volatile boolean checking;
-  private volatile boolean stopAsked;
+  private volatile boolean stopRequested;
 
   private record CheckedHistory(History history, Verdict verdict, long nanos) {}
 
@@ -52,57 +52,63 @@ final class CheckPhase {
     this.check = new TimedCheck(request.limits());
   }
 
-  /** Ends the check if it has begun. Thread-safe. */
+  /** Cancels the check if it has started. Thread-safe. */
   void stop() {
-    stopAsked = true;
+    stopRequested = true;
     if (checking) {
       check.cancel();
     }
   }
 
-  /** Ends the check, or keeps it from beginning. Thread-safe. */
+  /** Cancels the check, or prevents it from starting. Thread-safe. */
   void cancel() {
     check.cancel();
   }
 
-  FinishedRun checkAndStore(RunFolder folder, LoadPhase.Result ended) throws FileAccessException {
-    folder.write("faults.json", FaultsJson.of(ended.faults()));
+  FinishedRun checkAndStore(RunFolder folder, LoadPhase.Result loadResult)
+      throws FileAccessException {
+    folder.write("faults.json", FaultsJson.of(loadResult.faults()));
     listener.phase("checking the history");
     checking = true;
-    CheckedHistory checked = checkedHistory(folder, ended.live());
-    NodeLogs logs = NodeLogs.of(folder, ended.info(), checked.history());
-    LogLineCheck lines = new LogLineCheck(request.system().profile().logLines(), ended.faults());
-    AntithesisAssertions assertions = new AntithesisAssertions(lines::isExcused);
-    Outcome outcome = withRepetition(lines.extend(ended.outcome(), logs), checked.history());
+    CheckedHistory checked = checkHistory(folder, loadResult.live());
+    NodeLogs logs = NodeLogs.of(folder, loadResult.info(), checked.history());
+    LogLineCheck logLineCheck =
+        new LogLineCheck(request.system().profile().logLines(), loadResult.faults());
+    AntithesisAssertions assertions = new AntithesisAssertions(logLineCheck::isExcused);
+    Outcome outcome =
+        checkRepeatability(logLineCheck.addTo(loadResult.outcome(), logs), checked.history());
     if (request.system().logFormat().isPresent()) {
       outcome =
-          ServerLogCheck.extend(outcome, request.system().logFormat().get(), logs, ended.faults());
+          ServerLogCheck.addTo(
+              outcome, request.system().logFormat().get(), logs, loadResult.faults());
     }
     if (!request.test().isSimulated()) {
       assertions.read(logs);
-      outcome = outcome.withFindings(SanitizerReports.in(logs)).withFindings(assertions.findings());
+      outcome =
+          outcome.withFindings(SanitizerReports.findIn(logs)).withFindings(assertions.findings());
     }
     outcome =
         outcome
             .mapTexts(request.system().secrets()::mask)
             .withHistory(checked.verdict(), checked.history().operations());
     Coverage coverage =
-        ended
+        loadResult
             .coverage()
             .with(
                 NotTested.sorted(
-                    Stream.concat(assertions.notTested(), ended.coverage().notTested().stream())));
+                    Stream.concat(
+                        assertions.notTested(), loadResult.coverage().notTested().stream())));
     folder.write(
-        "verdict.json", VerdictJson.of(outcome, checked.nanos(), coverage, ended.faults()));
+        "verdict.json", VerdictJson.of(outcome, checked.nanos(), coverage, loadResult.faults()));
     Verdict verdict = outcome.verdict();
     LOG.info("{} {}", verdict.validity(), verdict.reasons());
-    Optional<KnownBug> known = knownBug(outcome, ended.faults());
-    RunInfo info = known.map(ended.info()::withKnownBug).orElse(ended.info());
+    Optional<KnownBug> known = knownBug(outcome, loadResult.faults());
+    RunInfo info = known.map(loadResult.info()::withKnownBug).orElse(loadResult.info());
     if (known.isPresent()) {
       info.writeTo(folder);
     }
     return new FinishedRun(
-        folder, info, checked.history(), outcome, ended.faults(), coverage, checked.nanos());
+        folder, info, checked.history(), outcome, loadResult.faults(), coverage, checked.nanos());
   }
 
   /**
@@ -124,9 +130,9 @@ final class CheckPhase {
                 workload, outcome.anomalies(), outcome.verdict().reasons(), injected));
   }
 
-  private Outcome withRepetition(Outcome outcome, History history) {
+  private Outcome checkRepeatability(Outcome outcome, History history) {
     if (!request.runsTwice()
-        || stopAsked
+        || stopRequested
         || history.ops().isEmpty()
         || outcome.isDoubtedBy(RunCheck.REPEATABILITY)) {
       return outcome;
@@ -140,19 +146,24 @@ final class CheckPhase {
   /**
    * Checks the recorded history; if that does not fit in memory, uses the result of the live check.
    */
-  private CheckedHistory checkedHistory(RunFolder folder, Optional<LiveChecker> live)
+  private CheckedHistory checkHistory(RunFolder folder, Optional<LiveChecker> live)
       throws FileAccessException {
-    Checker own = request.run().checker();
-    Checker checker = SecondOpinionChecker.of(own, request.knossos());
+    Checker workloadChecker = request.run().checker();
+    Checker checker = SecondOpinionChecker.of(workloadChecker, request.knossos());
     try {
-      History history = read(folder, FieldNames.USUAL.forOwnModel(RunChecker.hasOwnModel(own)));
+      History history =
+          read(
+              folder,
+              FieldNames.DEFAULT.forCustomModel(RunChecker.hasCustomModel(workloadChecker)));
       TimedCheck.TimedVerdict timed = check.check(history, checker);
-      Verdict verdict = live.map(one -> one.combinedWith(timed.verdict())).orElse(timed.verdict());
+      Verdict verdict =
+          live.map(liveChecker -> liveChecker.combinedWith(timed.verdict()))
+              .orElse(timed.verdict());
       return new CheckedHistory(history, verdict, timed.nanos());
     } catch (HistoryTooLongException e) {
       String why = "No operations are shown: " + e.getMessage() + ".";
       Verdict verdict =
-          live.map(one -> one.withoutRecheck(List.of(why)))
+          live.map(liveChecker -> liveChecker.withoutRecheck(List.of(why)))
               .orElseGet(
                   () -> Verdict.unknown(checker.name(), "The history was not checked. " + why));
       return new CheckedHistory(new History(List.of()), verdict, 0);

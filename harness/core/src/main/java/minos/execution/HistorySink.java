@@ -20,7 +20,9 @@ final class HistorySink implements Consumer<Op>, AutoCloseable {
   }
 
   /**
-   * @throws IllegalStateException if it cannot be written: a run without a history is useless
+   * Appends an operation to the file.
+   *
+   * @throws IllegalStateException if the write fails: a run without a history is useless
    */
   @Override
   public void accept(Op op) {
@@ -33,7 +35,7 @@ final class HistorySink implements Consumer<Op>, AutoCloseable {
   }
 
   /** Throws the first failure, if there was one. */
-  void verify() throws FileAccessException {
+  void throwIfFailed() throws FileAccessException {
     if (failure != null) {
       throw failure;
     }

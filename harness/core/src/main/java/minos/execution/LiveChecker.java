@@ -25,54 +25,57 @@ import minos.time.Polling;
 final class LiveChecker implements Consumer<Op>, AutoCloseable {
   private static final MinosLog LOG = MinosLog.of(LiveChecker.class);
   private static final String NAME = "linearizable";
-  private static final int WAITING_MAX = 1 << 17;
-  private static final int OPS_BETWEEN_NOTES = 1024;
+  private static final int QUEUE_CAPACITY = 1 << 17;
+  private static final int OPS_PER_PROGRESS_UPDATE = 1024;
 
   /** Waking the thread for each operation would cost more than checking it. */
-  private static final Duration BATCH = Duration.ofMillis(20);
+  private static final Duration BATCH_INTERVAL = Duration.ofMillis(20);
 
   private final LinearizabilityMonitor monitor;
-  private final Duration rest;
+  private final Duration drainTimeout;
   private final Consumer<LinearizabilityViolation> onViolation;
-  private final BlockingQueue<Optional<Op>> waiting = new ArrayBlockingQueue<>(WAITING_MAX);
+  private final BlockingQueue<Optional<Op>> queue = new ArrayBlockingQueue<>(QUEUE_CAPACITY);
   private final Optional<Thread> thread;
   private volatile LinearizabilityMonitor.Progress progress = LinearizabilityMonitor.Progress.NONE;
 
   private volatile Optional<LinearizabilityViolation> violation = Optional.empty();
 
   /** Why the live check stopped early; empty if it did not. */
-  private volatile Optional<String> ended = Optional.empty();
+  private volatile Optional<String> abortReason = Optional.empty();
 
   private Optional<Verdict> verdict = Optional.empty();
 
   /**
-   * @param atOnce whether to check each operation synchronously
-   * @param rest time limit after the last operation, if not synchronous
+   * Starts the live check.
+   *
+   * @param isSynchronous whether to check each operation synchronously
+   * @param drainTimeout time limit after the last operation, if not synchronous
    * @param onViolation receives the first violation, maybe on another thread
    */
   LiveChecker(
       LinearizabilityMonitor monitor,
-      boolean atOnce,
-      Duration rest,
+      boolean isSynchronous,
+      Duration drainTimeout,
       Consumer<LinearizabilityViolation> onViolation) {
     this.monitor = monitor;
-    this.rest = rest;
+    this.drainTimeout = drainTimeout;
     this.onViolation = onViolation;
     thread =
-        atOnce
+        isSynchronous
             ? Optional.empty()
-            : Optional.of(Thread.ofPlatform().daemon().name("live check").start(this::follow));
+            : Optional.of(
+                Thread.ofPlatform().daemon().name("live check").start(this::consumeQueue));
   }
 
   @Override
   public void accept(Op op) {
-    if (ended.isPresent()) {
+    if (abortReason.isPresent()) {
       return;
     }
     if (thread.isEmpty()) {
-      take(op);
-    } else if (!waiting.offer(Optional.of(op))) {
-      end("The live check could not keep up with the run.");
+      checkOp(op);
+    } else if (!queue.offer(Optional.of(op))) {
+      abort("The live check could not keep up with the run.");
     }
   }
 
@@ -81,34 +84,34 @@ final class LiveChecker implements Consumer<Op>, AutoCloseable {
   }
 
   /** Checks an op; a failure does not end the run, whose history is checked again afterwards. */
-  private void take(Op op) {
+  private void checkOp(Op op) {
     try {
-      Optional<LinearizabilityViolation> found = monitor.take(op);
+      Optional<LinearizabilityViolation> found = monitor.accept(op);
       if (found.isPresent()) {
         violation = found;
         onViolation.accept(found.get());
       }
-      if (waiting.isEmpty() || op.index() % OPS_BETWEEN_NOTES == 0) {
+      if (queue.isEmpty() || op.index() % OPS_PER_PROGRESS_UPDATE == 0) {
         progress = monitor.progress();
       }
     } catch (RuntimeException | StackOverflowError | OutOfMemoryError e) {
       LOG.error("the live check failed; the run continues without it", e);
-      end("The live check failed: " + e + ".");
+      abort("The live check failed: " + e + ".");
     }
   }
 
-  private void follow() {
+  private void consumeQueue() {
     try {
-      for (Optional<Op> op = waiting.take(); op.isPresent(); op = waiting.take()) {
-        if (ended.isEmpty()) {
-          take(op.get());
+      for (Optional<Op> op = queue.take(); op.isPresent(); op = queue.take()) {
+        if (abortReason.isEmpty()) {
+          checkOp(op.get());
         }
-        if (waiting.isEmpty()) {
-          Polling.pause(BATCH);
+        if (queue.isEmpty()) {
+          Polling.pause(BATCH_INTERVAL);
         }
       }
     } catch (InterruptedException e) {
-      end("The live check was interrupted.");
+      abort("The live check was interrupted.");
     }
   }
 
@@ -124,29 +127,31 @@ final class LiveChecker implements Consumer<Op>, AutoCloseable {
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
-      end("The live check was interrupted.");
+      abort("The live check was interrupted.");
     }
     verdict =
         Optional.of(
-            ComposedChecker.guarded(
-                NAME, () -> ended.map(this::unfinished).orElseGet(monitor::close)));
+            ComposedChecker.verdictOrUnknown(
+                NAME, () -> abortReason.map(this::abortedVerdict).orElseGet(monitor::close)));
   }
 
   /** Waits for the thread to finish, and stops it when time is up. */
-  private void await(Thread checking) throws InterruptedException {
-    if (!waiting.offer(Optional.empty()) || !checking.join(rest)) {
-      end("The live check did not finish within %d s after the run.".formatted(rest.toSeconds()));
+  private void await(Thread checkerThread) throws InterruptedException {
+    if (!queue.offer(Optional.empty()) || !checkerThread.join(drainTimeout)) {
+      abort(
+          "The live check did not finish within %d s after the run."
+              .formatted(drainTimeout.toSeconds()));
       monitor.stop();
-      checking.interrupt();
+      checkerThread.interrupt();
     }
   }
 
   /** Keeps the first reason: a thread that is stopped for being late reports an interrupt, too. */
-  private synchronized void end(String why) {
-    ended = ended.or(() -> Optional.of(why));
+  private synchronized void abort(String why) {
+    abortReason = abortReason.or(() -> Optional.of(why));
   }
 
-  private Verdict unfinished(String why) {
+  private Verdict abortedVerdict(String why) {
     return violation
         .map(found -> Verdicts.invalid(NAME, found.reason()))
         .orElseGet(() -> Verdict.unknown(NAME, why));
@@ -164,10 +169,10 @@ final class LiveChecker implements Consumer<Op>, AutoCloseable {
   /**
    * The verdict to use if the recorded history cannot be checked.
    *
-   * @param why in whole sentences
+   * @param why the reasons, as whole sentences
    */
   Verdict withoutRecheck(List<String> why) {
-    return with(
+    return withReasons(
         verdict(),
         Stream.concat(
             Stream.of(
@@ -176,15 +181,14 @@ final class LiveChecker implements Consumer<Op>, AutoCloseable {
             why.stream()));
   }
 
-  private static Verdict with(Verdict verdict, Stream<String> more) {
+  private static Verdict withReasons(Verdict verdict, Stream<String> more) {
     List<String> reasons = Reasons.concat(verdict.reasons(), more.toList());
     return new Verdict(verdict.validity(), verdict.checker(), reasons, verdict.parts());
   }
 
   /**
-   * Combines the verdict on the recorded history with that of the live check. A violation found
-   * live counts if the recorded history could not be decided; a valid live check is only mentioned
-   * then.
+   * Combines the verdict on the recorded history with the live verdict. If the former is unknown, a
+   * violation found live counts, whereas a valid live verdict is only mentioned.
    */
   Verdict combinedWith(Verdict recorded) {
     boolean isRefuted = violation.isPresent();
@@ -193,7 +197,8 @@ final class LiveChecker implements Consumer<Op>, AutoCloseable {
       case UNKNOWN ->
           switch (verdict().validity()) {
             case INVALID -> withoutRecheck(recorded.reasons());
-            case VALID -> with(recorded, Stream.of("The live check found no contradiction."));
+            case VALID ->
+                withReasons(recorded, Stream.of("The live check found no contradiction."));
             case UNKNOWN -> recorded;
           };
       case VALID ->

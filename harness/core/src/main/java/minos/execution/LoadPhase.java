@@ -47,7 +47,7 @@ final class LoadPhase {
    * The time limit for the live check after the run; it is short, because the recorded history is
    * checked anyway.
    */
-  private static final Duration LIVE_REST = Duration.ofSeconds(10);
+  private static final Duration LIVE_CHECK_TIMEOUT = Duration.ofSeconds(10);
 
   private static final MinosLog LOG = MinosLog.of(LoadPhase.class);
 
@@ -56,12 +56,12 @@ final class LoadPhase {
   private final SecretMasker secrets;
   private final StoreMemory memory;
   private volatile Optional<Runner> runner = Optional.empty();
-  private volatile boolean stopAsked;
+  private volatile boolean stopRequested;
 
   /**
    * The result of the load phase.
    *
-   * @param outcome of the run itself, apart from its history
+   * @param outcome the findings and doubts about the run itself, without the check of its history
    * @param faults empty if the run was aborted
    */
   record Result(
@@ -84,23 +84,23 @@ final class LoadPhase {
 
   /** Ends the load soon, or as soon as it begins. Thread-safe. */
   void stop() {
-    stopAsked = true;
+    stopRequested = true;
     runner.ifPresent(Runner::stop);
   }
 
   /**
-   * Refuses to go on if the running servers do not support a fault that the user asked for.
+   * Throws if the running servers do not support a fault that the user requested.
    *
    * @param lacks see {@link Cluster#lacks()}
    */
   void requireFaults(Map<Capability, String> lacks) throws ClusterFailed {
     if (!lacks.isEmpty()) {
-      request.test().faults().require(request.run().support(lacks));
+      request.test().faults().requireInjectable(request.run().faultSupport(lacks));
     }
   }
 
   /** Finds out which ballast the store accepts, unless an earlier run has done so. */
-  BallastProbe.Result probe(Cluster cluster, Time time) {
+  BallastProbe.Result probeBallast(Cluster cluster, Time time) {
     BallastLimits wanted =
         request.system() instanceof DescribedStore store
             ? store.ballast(request.test())
@@ -113,9 +113,9 @@ final class LoadPhase {
       return new BallastProbe.Result(known.get(), false);
     }
     BallastProbe.Result probed =
-        BallastProbe.run(cluster, time, request.run().plan(cluster), () -> stopAsked);
+        BallastProbe.run(cluster, time, request.run().plan(cluster), () -> stopRequested);
     // A store that took no write at all may only have been slow to start.
-    if (probed.limits().valueBytes().isPresent() && !stopAsked) {
+    if (probed.limits().valueBytes().isPresent() && !stopRequested) {
       memory.addBallastLimits(setup, probed.limits());
     }
     return probed;
@@ -129,48 +129,57 @@ final class LoadPhase {
       RunInfo info,
       HistorySink sink,
       ActiveFaultJournal journal) {
-    Optional<LiveChecker> live = liveChecker();
+    Optional<LiveChecker> live = startLiveChecker();
     try {
-      FaultSupport support = request.run().support(cluster.lacks());
+      FaultSupport support = request.run().faultSupport(cluster.lacks());
       warnOfUnknownLeader(request.test().faults().scheduled(support));
       RunPlan plan = request.run().plan(cluster).with(ballast, memory);
       NotTestedFinder finder = new NotTestedFinder(request.run(), support, plan);
       NotTestedText.sentences(finder.requiredButImpossible())
           .forEach(why -> listener.warning(secrets.mask("this run cannot pass. " + why)));
-      Runner active = runner(plan, cluster, time, sink, journal, live);
-      RunInfo begun = withStartTime(info, active);
-      runner = Optional.of(active);
-      if (stopAsked) {
-        active.stop();
+      Runner activeRunner = createRunner(plan, cluster, time, sink, journal, live);
+      RunInfo startedInfo = withStartTime(info, activeRunner);
+      runner = Optional.of(activeRunner);
+      if (stopRequested) {
+        activeRunner.stop();
       }
       listener.phase("running");
-      RunObservations observed = active.run(request.run(), finalCheck());
+      RunObservations observed = activeRunner.run(request.run(), finalCheck());
       RunResult result = observed.result();
       live.ifPresent(LiveChecker::close);
       List<NotTested> notTested =
-          finder.after(result).stream().map(entry -> entry.mapTexts(secrets::mask)).toList();
+          finder.findAfterRun(result).stream()
+              .map(entry -> entry.mapStrings(secrets::mask))
+              .toList();
       Outcome outcome =
           observed
               .outcome(request.checksInvariants())
-              .map(RunCheck.BALLAST, secrets::maskCounterexample)
-              .withDoubts(RunTrustCheck.ofCoverage(notTested, result.stopped()))
+              .mapFindings(RunCheck.BALLAST, secrets::maskCounterexample)
+              .withDoubts(RunTrustCheck.coverageDoubts(notTested, result.stopped()))
               .withDoubts(
-                  cluster.foreignCall().map(RepeatabilityCheck::foreignCall).orElse(List.of()));
+                  cluster
+                      .foreignCall()
+                      .map(RepeatabilityCheck::foreignThreadDoubts)
+                      .orElse(List.of()));
       return new Result(
-          begun
+          startedInfo
               .withMessages(cluster.messages())
               .withFlawDeviations(cluster.flawDeviations())
-              .withLoad(result.phases().getFirst().endNanos()),
+              .withLoadDuration(result.phases().getFirst().endNanos()),
           withStopReason(outcome, live),
           result.faults().stream().map(secrets::mask).toList(),
           result.operations().coverage().with(notTested),
           live);
     } catch (UnexpectedReplyException e) {
       live.ifPresent(LiveChecker::close);
-      Finding wrong =
+      Finding unexpectedReply =
           Finding.of(RunCheck.RUN, true, List.of("A client received " + e.getMessage() + "."));
       return new Result(
-          info, Outcome.EMPTY.withFindings(List.of(wrong)), List.of(), Coverage.NONE, live);
+          info,
+          Outcome.EMPTY.withFindings(List.of(unexpectedReply)),
+          List.of(),
+          Coverage.NONE,
+          live);
     } catch (RuntimeException e) {
       LOG.error("the run was aborted", e);
       live.ifPresent(LiveChecker::close);
@@ -183,7 +192,7 @@ final class LoadPhase {
 
   private void warnOfUnknownLeader(List<NamedFaults> kinds) {
     for (NamedFaults kind : kinds) {
-      if (kind.isAimedByLeader() && !request.system().tellsWhoLeads()) {
+      if (kind.targetDependsOnLeader() && !request.system().tellsWhoLeads()) {
         listener.warning(
             "%s does not tell who leads, so %s hits a random node and is reported as %s"
                 .formatted(request.system().storeName(), kind.name(), kind.withoutLeader().name()));
@@ -191,22 +200,22 @@ final class LoadPhase {
     }
   }
 
-  private Runner runner(
+  private Runner createRunner(
       RunPlan plan,
       Cluster cluster,
       Time time,
       HistorySink sink,
       ActiveFaultJournal journal,
       Optional<LiveChecker> live) {
-    Consumer<Op> taker = live.<Consumer<Op>>map(sink::andThen).orElse(sink);
+    Consumer<Op> opConsumer = live.<Consumer<Op>>map(sink::andThen).orElse(sink);
     return new Runner(
         plan,
         cluster,
         time,
-        op -> taker.accept(secrets.mask(op)),
+        op -> opConsumer.accept(secrets.mask(op)),
         journal,
         status -> {
-          live.ifPresent(checker -> listener.checked(checker.progress()));
+          live.ifPresent(checker -> listener.checkProgress(checker.progress()));
           listener.status(status);
           stopIfAllNodesExited(cluster);
           runner.filter(run -> request.failFast() && run.hasWrongBallast()).ifPresent(Runner::stop);
@@ -218,14 +227,14 @@ final class LoadPhase {
    * reads would be repeated in vain.
    */
   private void stopIfAllNodesExited(Cluster cluster) {
-    if (!stopAsked && cluster.isExtinct()) {
+    if (!stopRequested && cluster.isExtinct()) {
       listener.notice("ending the run: all nodes have exited");
       stop();
     }
   }
 
-  /** Empty if the workload is not checked for linearizability. */
-  private Optional<LiveChecker> liveChecker() {
+  /** Starts the live check; empty if the workload is not checked for linearizability. */
+  private Optional<LiveChecker> startLiveChecker() {
     if (!(request.run().checker() instanceof Linearizability linear)) {
       if (request.failFast()) {
         listener.warning(
@@ -233,23 +242,26 @@ final class LoadPhase {
       }
       return Optional.empty();
     }
-    boolean atOnce = request.test().isSimulated();
+    boolean isSynchronous = request.test().isSimulated();
     return Optional.of(
         new LiveChecker(
-            LinearizabilityMonitor.ofRun(linear), atOnce, LIVE_REST, this::onViolation));
+            LinearizabilityMonitor.ofRun(linear),
+            isSynchronous,
+            LIVE_CHECK_TIMEOUT,
+            this::onViolation));
   }
 
-  private void onViolation(LinearizabilityViolation found) {
-    LOG.info("{}", found.sentence());
+  private void onViolation(LinearizabilityViolation violation) {
+    LOG.info("{}", violation.sentence());
     if (request.failFast()) {
-      listener.notice("stopping at " + found.seen() + ": " + found.sentence());
+      listener.notice("stopping at " + violation.detectionTime() + ": " + violation.sentence());
       runner.ifPresent(Runner::stop);
     }
   }
 
   /**
-   * A simulated run that searches for bugs of the nodes, or repeats one, ends like a trial of a
-   * hunt. Other runs lose no nodes at their end: a user's store need not tolerate that.
+   * A simulated run that searches for node bugs, or reproduces one, ends like a trial of a hunt.
+   * Other runs do not take nodes down at the end: a user's store need not tolerate that.
    */
   private FinalCheck finalCheck() {
     boolean searchesBugs =
@@ -262,11 +274,12 @@ final class LoadPhase {
         : FinalCheck.REQUESTS;
   }
 
-  /** Names the violation at which {@code --fail-fast} has stopped the run, if it has. */
+  /** Adds the violation at which {@code --fail-fast} stopped the run, if any. */
   private Outcome withStopReason(Outcome outcome, Optional<LiveChecker> live) {
     return live.flatMap(LiveChecker::violation)
-        .filter(found -> request.failFast())
-        .map(found -> RunTrustCheck.stoppedAt(outcome, found.seen(), found.reason()))
+        .filter(violation -> request.failFast())
+        .map(violation ->
+            RunTrustCheck.withStopReason(outcome, violation.detectionTime(), violation.reason()))
         .orElse(outcome);
   }
 
@@ -274,8 +287,10 @@ final class LoadPhase {
    * Adds the start time, unless the run is simulated; with it, timestamps of the nodes are
    * converted to times in the run.
    */
-  private RunInfo withStartTime(RunInfo info, Runner active) {
-    Instant began = WallClock.now().minusNanos(active.nanos());
-    return request.test().isSimulated() ? info : info.with(RunInfo.BEGAN, began.toString());
+  private RunInfo withStartTime(RunInfo info, Runner activeRunner) {
+    Instant startTime = WallClock.now().minusNanos(activeRunner.nanos());
+    return request.test().isSimulated()
+        ? info
+        : info.with(RunInfo.LOAD_START_KEY, startTime.toString());
   }
 }

@@ -28,26 +28,25 @@ import minos.results.logs.NodeLogs;
 import minos.text.KeywordFilter;
 
 /**
- * Checks that the logs of the servers have the lines that they must have, and none that they must
- * not.
+ * Checks that the server logs contain all required lines and no forbidden line.
  *
- * @param faults of the run
+ * @param faults the run's faults
  */
 record LogLineCheck(LogLines rules, List<FaultRecord> faults) {
-  private static final String NAME = LogLines.CHECK;
+  private static final String NAME = LogLines.CHECK_NAME;
   private static final int FINDINGS_MAX = 10;
 
-  /** Signatures are too slow for the millions of lines that may match. */
-  private static final int COMPARED_MAX = 100_000;
+  /** Computing a signature is too slow for each of the millions of lines that may match. */
+  private static final int COMPARED_LINES_MAX = 100_000;
 
-  Outcome extend(Outcome outcome, NodeLogs logs) throws FileAccessException {
-    List<Pattern> all =
+  Outcome addTo(Outcome outcome, NodeLogs logs) throws FileAccessException {
+    List<Pattern> patterns =
         Stream.concat(rules.forbidden().stream(), rules.required().stream()).toList();
-    if (all.isEmpty()) {
+    if (patterns.isEmpty()) {
       return outcome;
     }
-    var wanted = new NodeLogs.Selection(KeywordFilter.before(all), decisiveLines());
-    List<NodeLogs.Line> lines = logs.wholeLogs(wanted).stream().flatMap(List::stream).toList();
+    var wanted = new NodeLogs.Selection(KeywordFilter.prefilterFor(patterns), decisiveLines());
+    List<NodeLogs.Line> lines = logs.verbatimLogs(wanted).stream().flatMap(List::stream).toList();
     List<Finding> findings = findings(lines);
     return findings.isEmpty()
         ? outcome.with(RunCheck.LOG_LINES, check(lines))
@@ -55,15 +54,16 @@ record LogLineCheck(LogLines rules, List<FaultRecord> faults) {
   }
 
   /**
-   * One for each different forbidden line, so that a known one hides no other; the earliest first.
+   * One finding for each distinct forbidden line, earliest first, so that a known line does not
+   * hide others.
    */
   List<Finding> findings(List<NodeLogs.Line> lines) {
-    Map<Signature, NodeLogs.Line> first = new LinkedHashMap<>();
+    Map<Signature, NodeLogs.Line> firstBySignature = new LinkedHashMap<>();
     lines.stream()
         .filter(this::isForbidden)
         .sorted(Comparator.comparingLong(NodeLogs.Line::nanos))
-        .forEach(line -> first.putIfAbsent(signature(line), line));
-    return first.values().stream()
+        .forEach(line -> firstBySignature.putIfAbsent(signature(line), line));
+    return firstBySignature.values().stream()
         .limit(FINDINGS_MAX)
         .map(line ->
             Finding.of(RunCheck.LOG_LINES, true, check(List.of(line)).reasons())
@@ -85,14 +85,14 @@ record LogLineCheck(LogLines rules, List<FaultRecord> faults) {
     Set<Signature> seen = new HashSet<>();
     AtomicLong compared = new AtomicLong();
     return line -> {
-      boolean isRequired = missing.removeIf(pattern -> has(line, pattern));
+      boolean isRequired = missing.removeIf(pattern -> matches(line, pattern));
       boolean isEarliest = line.nanos() < earliest.get() && isForbidden(line);
       if (isEarliest) {
         earliest.set(line.nanos());
       }
       boolean isDifferent =
           seen.size() < FINDINGS_MAX
-              && compared.incrementAndGet() <= COMPARED_MAX
+              && compared.incrementAndGet() <= COMPARED_LINES_MAX
               && isForbidden(line)
               && seen.add(signature(line));
       return isRequired || isEarliest || isDifferent;
@@ -100,7 +100,8 @@ record LogLineCheck(LogLines rules, List<FaultRecord> faults) {
   }
 
   private boolean isForbidden(NodeLogs.Line line) {
-    return rules.forbidden().stream().anyMatch(pattern -> has(line, pattern)) && !isExcused(line);
+    return rules.forbidden().stream().anyMatch(pattern -> matches(line, pattern))
+        && !isExcused(line);
   }
 
   private Optional<NodeLogs.Line> firstForbidden(List<NodeLogs.Line> lines) {
@@ -118,7 +119,7 @@ record LogLineCheck(LogLines rules, List<FaultRecord> faults) {
     }
     List<String> missing =
         rules.required().stream()
-            .filter(pattern -> lines.stream().noneMatch(line -> has(line, pattern)))
+            .filter(pattern -> lines.stream().noneMatch(line -> matches(line, pattern)))
             .map(pattern ->
                 "No server logged a line with '%s', which 'logs-must' demands; use a longer --time or other faults."
                     .formatted(pattern))
@@ -128,7 +129,7 @@ record LogLineCheck(LogLines rules, List<FaultRecord> faults) {
         : new Verdict(Validity.UNKNOWN, NAME, missing, List.of());
   }
 
-  private static boolean has(NodeLogs.Line line, Pattern pattern) {
+  private static boolean matches(NodeLogs.Line line, Pattern pattern) {
     return pattern.matcher(line.text()).find();
   }
 
@@ -139,6 +140,6 @@ record LogLineCheck(LogLines rules, List<FaultRecord> faults) {
             fault.fault().family() == Fault.Family.DISK
                 && fault.fault().type() != BuiltInFaultType.DISK_SLOW)
         .anyMatch(
-            fault -> fault.nodes().contains(line.node()) && fault.askedNanos() <= line.nanos());
+            fault -> fault.nodes().contains(line.node()) && fault.requestedNanos() <= line.nanos());
   }
 }

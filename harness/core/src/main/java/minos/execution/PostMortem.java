@@ -27,20 +27,19 @@ import minos.results.FileAccessException;
 import minos.results.RunFolder;
 
 /**
- * Keeps in the folder of a run what its cluster can still tell about a failure: stacks, data and
- * core dumps.
+ * Saves evidence of a failure from the cluster to the run's folder: stacks, data and core dumps.
  */
 record PostMortem(RunFolder folder, SecretMasker secrets) {
   private static final MinosLog LOG = MinosLog.of(PostMortem.class);
   private static final long KEPT_BYTES_MAX = 256L << 20;
 
-  /** Files are measured without their blocks of zeros, but all of these have to be read. */
+  /** Blocks of zeros do not count against the budget, but they still have to be read. */
   private static final long FILE_BYTES_MAX = 2L << 30;
 
-  private static final int BLOCK = 1 << 16;
+  private static final int BLOCK_BYTES = 1 << 16;
 
-  /** Adds the stacks of the servers to a hang. That may end them. */
-  Outcome withStacks(Outcome outcome, Cluster cluster) throws FileAccessException {
+  /** Adds the servers' stacks to the finding of a hang. Dumping the stacks may end the servers. */
+  Outcome collectStacks(Outcome outcome, Cluster cluster) throws FileAccessException {
     boolean isStuck =
         !outcome.foundBy(RunCheck.RECOVERY).isEmpty()
             || !outcome.foundBy(RunCheck.REPLICAS).isEmpty()
@@ -50,18 +49,18 @@ record PostMortem(RunFolder folder, SecretMasker secrets) {
     }
     SortedMap<String, String> dumps = new TreeMap<>();
     for (Node node : cluster.nodes()) {
-      String stacks = secrets.mask(stacks(node));
+      String stacks = secrets.mask(dumpStacks(node));
       if (!stacks.isBlank()) {
         dumps.put(node.name(), stacks);
         folder.write("stacks-" + node.name() + ".txt", stacks);
       }
     }
-    return outcome.map(
+    return outcome.mapFindings(
         RunCheck.RECOVERY,
         hang -> hang.with(ThreadDump.summarize(hang.signature().reason(), dumps)));
   }
 
-  private static String stacks(Node node) {
+  private static String dumpStacks(Node node) {
     try {
       return node.state() == Node.State.RUNNING ? node.dumpStacks() : "";
     } catch (FaultNotInjected e) {
@@ -71,7 +70,7 @@ record PostMortem(RunFolder folder, SecretMasker secrets) {
   }
 
   /** Copies the smallest files first, and lists those that do not fit. */
-  void keepData(Cluster cluster) throws IOException, FileAccessException {
+  void saveData(Cluster cluster) throws IOException, FileAccessException {
     List<Map.Entry<Path, Path>> copies = new ArrayList<>();
     Map<Path, Long> sizes = new HashMap<>();
     for (Map.Entry<String, Path> each : cluster.remains().entrySet()) {
@@ -86,13 +85,13 @@ record PostMortem(RunFolder folder, SecretMasker secrets) {
     copies.removeIf(copy -> !Files.isRegularFile(copy.getKey(), LinkOption.NOFOLLOW_LINKS));
     copies.sort(Comparator.comparingLong(copy -> sizes.getOrDefault(copy.getKey(), 0L)));
     List<String> leftOut = new ArrayList<>();
-    long left = KEPT_BYTES_MAX;
+    long remainingBytes = KEPT_BYTES_MAX;
     for (Map.Entry<Path, Path> copy : copies) {
-      left =
-          left < 0 || copy.getKey().toFile().length() > FILE_BYTES_MAX
+      remainingBytes =
+          remainingBytes < 0 || copy.getKey().toFile().length() > FILE_BYTES_MAX
               ? -1
-              : copy(copy.getKey(), copy.getValue(), left);
-      if (left < 0) {
+              : copySparse(copy.getKey(), copy.getValue(), remainingBytes);
+      if (remainingBytes < 0) {
         Files.deleteIfExists(copy.getValue());
         leftOut.add(folder.data().relativize(copy.getValue()).toString());
       }
@@ -104,27 +103,29 @@ record PostMortem(RunFolder folder, SecretMasker secrets) {
   }
 
   /**
-   * Leaves holes for zeros, and returns what is left of a budget; negative if it did not suffice.
+   * Makes a sparse copy, and returns the remaining byte budget; negative if the file did not fit.
    */
-  private static long copy(Path from, Path to, long budget) throws IOException {
+  private static long copySparse(Path from, Path to, long budget) throws IOException {
     Files.createDirectories(to.getParent());
-    long left = budget;
-    byte[] block = new byte[BLOCK];
-    byte[] zeros = new byte[BLOCK];
+    long remainingBytes = budget;
+    byte[] block = new byte[BLOCK_BYTES];
+    byte[] zeros = new byte[BLOCK_BYTES];
     try (InputStream source = Files.newInputStream(from);
         RandomAccessFile target = new RandomAccessFile(to.toFile(), "rw")) {
-      for (int read = source.read(block); read > 0 && left >= 0; read = source.read(block)) {
+      for (int read = source.read(block);
+          read > 0 && remainingBytes >= 0;
+          read = source.read(block)) {
         if (Arrays.equals(block, 0, read, zeros, 0, read)) {
           target.seek(target.getFilePointer() + read);
         } else {
           target.write(block, 0, read);
-          left -= read;
+          remainingBytes -= read;
         }
       }
       target.setLength(target.getFilePointer());
     } catch (NoSuchFileException e) {
-      // The server still runs, and has removed it.
+      // The server is still running, and has removed the file.
     }
-    return left;
+    return remainingBytes;
   }
 }

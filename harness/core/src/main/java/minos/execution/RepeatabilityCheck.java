@@ -26,7 +26,7 @@ record RepeatabilityCheck(RunnableTest run) {
   /**
    * The doubt about a run in which code of the store has used the simulation from another thread.
    */
-  static List<Doubt> foreignCall(String what) {
+  static List<Doubt> foreignThreadDoubts(String what) {
     return Doubt.of(
         RunCheck.REPEATABILITY,
         Doubt.Rank.CAUSE,
@@ -36,43 +36,43 @@ record RepeatabilityCheck(RunnableTest run) {
   }
 
   Verdict check(History recorded) {
-    List<String> threads = new ArrayList<>();
-    // The JDK asks for the value of a child on the thread that creates it.
-    InheritableThreadLocal<Boolean> watch =
+    List<String> threadCreators = new ArrayList<>();
+    // The JDK calls childValue on the thread that creates a new thread.
+    InheritableThreadLocal<Boolean> threadDetector =
         new InheritableThreadLocal<>() {
           @Override
           protected Boolean childValue(Boolean parent) {
             if (parent) {
-              threads.add(creator());
+              threadCreators.add(creatorFrame());
             }
             return false;
           }
         };
-    watch.set(true);
+    threadDetector.set(true);
     try {
-      List<Op> again = new ArrayList<>();
-      perform(again::add, event -> {});
-      if (again.equals(recorded.ops())) {
+      List<Op> repeatedOps = new ArrayList<>();
+      perform(repeatedOps::add, event -> {});
+      if (repeatedOps.equals(recorded.ops())) {
         return Verdict.valid(NAME);
       }
       RunDifference difference =
           RunDifference.first(events(), events())
-              .or(() -> RunDifference.first(events(recorded.ops()), events(again)))
+              .or(() -> RunDifference.first(events(recorded.ops()), events(repeatedOps)))
               .orElseThrow();
       String cause =
-          threads.isEmpty()
+          threadCreators.isEmpty()
               ? difference.likelyCause()
-              : "a thread, created by " + threads.getFirst();
+              : "a thread, created by " + threadCreators.getFirst();
       return Verdict.unknown(
           NAME,
           "The store is not deterministic: two runs of this seed first differ %s. Likely cause: %s. %s"
-              .formatted(difference.inWords(), cause, ADVICE));
+              .formatted(difference.describe(), cause, ADVICE));
     } finally {
-      watch.remove();
+      threadDetector.remove();
     }
   }
 
-  private static String creator() {
+  private static String creatorFrame() {
     return StackWalker.getInstance()
         .walk(frames ->
             frames
@@ -98,11 +98,11 @@ record RepeatabilityCheck(RunnableTest run) {
     return steps;
   }
 
-  private void perform(Consumer<Op> history, Consumer<Traced> viewer) {
+  private void perform(Consumer<Op> history, Consumer<Traced> traceListener) {
     try {
-      SimulatedRun.perform(run, history, viewer);
+      SimulatedRun.perform(run, history, traceListener);
     } catch (ClusterFailed | RuntimeException e) {
-      // The history ends here; if that of the other run does not, they differ.
+      // The history ends here; if the other run's history continues, the two differ.
     }
   }
 }

@@ -20,11 +20,11 @@ import minos.time.WallClock;
  * @param isReordered whether both runs take the same steps at that instant, in another order
  */
 record RunDifference(Step one, Step other, boolean isReordered) {
-  private static final int SHOWN_MAX = 160;
+  private static final int EXCERPT_CHARS_MAX = 160;
   private static final Pattern IDENTITY_HASH = Pattern.compile("(?<=\\w)@\\p{XDigit}{4,8}\\b");
   private static final Pattern NUMBER = Pattern.compile("\\d{4}-\\d\\d-\\d\\dT[\\d:.]+|\\d+");
 
-  /** A message or a line of the history, as text, since a message may be changed later. */
+  /** A message or a history line, stored as a string since a message may be mutated later. */
   record Step(long nanos, String text) {
     static Step of(Op op) {
       return new Step(
@@ -36,8 +36,8 @@ record RunDifference(Step one, Step other, boolean isReordered) {
     }
 
     /**
-     * Leaves out the hash in the text of an object without {@code toString}, which differs but has
-     * no effect.
+     * Omits the identity hash that the default {@code toString} prints, which differs between runs
+     * but has no effect.
      */
     static Step of(Traced.Sent sent) {
       return new Step(
@@ -57,7 +57,10 @@ record RunDifference(Step one, Step other, boolean isReordered) {
       if (!left.equals(right)) {
         return Optional.of(
             new RunDifference(
-                left, right, left.nanos == right.nanos && words(one, at).equals(words(other, at))));
+                left,
+                right,
+                left.nanos == right.nanos
+                    && sortedWordsAt(one, at).equals(sortedWordsAt(other, at))));
       }
     }
     return Optional.empty();
@@ -70,10 +73,10 @@ record RunDifference(Step one, Step other, boolean isReordered) {
   }
 
   /**
-   * The words of all steps from this one on that have its time, sorted: a set in a message may be
-   * reordered, too.
+   * The sorted words of this step and all later steps at the same instant. Words are compared
+   * because a set in a message may be reordered, too.
    */
-  private static List<String> words(List<Step> steps, int from) {
+  private static List<String> sortedWordsAt(List<Step> steps, int from) {
     long nanos = stepAt(steps, from).nanos;
     return steps.stream()
         .skip(from)
@@ -83,18 +86,20 @@ record RunDifference(Step one, Step other, boolean isReordered) {
         .toList();
   }
 
-  String inWords() {
+  String describe() {
     String when = String.format(Locale.ROOT, "at %.6f s", one.nanos / 1e9);
     String otherWhen =
         one.nanos == other.nanos ? "" : String.format(Locale.ROOT, " at %.6f s", other.nanos / 1e9);
-    return "%s: in one %s, in the other%s %s".formatted(when, shown(one), otherWhen, shown(other));
+    return "%s: in one %s, in the other%s %s"
+        .formatted(when, excerpt(one), otherWhen, excerpt(other));
   }
 
   /** Shortens a long step to the part in which it differs. */
-  private String shown(Step step) {
-    int differs = Math.max(0, Arrays.mismatch(one.text.toCharArray(), other.text.toCharArray()));
-    int from = Math.max(0, differs - SHOWN_MAX / 2);
-    int to = Math.min(step.text.length(), from + SHOWN_MAX);
+  private String excerpt(Step step) {
+    int mismatchIndex =
+        Math.max(0, Arrays.mismatch(one.text.toCharArray(), other.text.toCharArray()));
+    int from = Math.max(0, mismatchIndex - EXCERPT_CHARS_MAX / 2);
+    int to = Math.min(step.text.length(), from + EXCERPT_CHARS_MAX);
     return (from > 0 ? "..." : "")
         + step.text.substring(from, to)
         + (to < step.text.length() ? "..." : "");

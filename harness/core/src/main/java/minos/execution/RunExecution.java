@@ -47,10 +47,10 @@ public final class RunExecution {
   private final CheckPhase check;
   private final SecretMasker secrets;
   private final StoreMemory memory;
-  private volatile Optional<Cluster> running = Optional.empty();
-  private volatile Optional<Time> loop = Optional.empty();
+  private volatile Optional<Cluster> runningCluster = Optional.empty();
+  private volatile Optional<Time> eventLoop = Optional.empty();
 
-  private volatile boolean cutOff;
+  private volatile boolean aborted;
 
   public RunExecution(RunRequest request, RunListener listener) {
     this(request, listener, new StoreMemory());
@@ -92,11 +92,11 @@ public final class RunExecution {
     try (RunLog log = FileAccessException.writeOrThrow(folder.log(), RunLog::open)) {
       log.note(info.repeatCommand(folder.path().toString()));
       try (HistorySink sink = new HistorySink(folder)) {
-        LoadPhase.Result ended = run(folder, info, sink);
+        LoadPhase.Result loadResult = run(folder, info, sink);
         secrets.maskLogs(folder.nodes());
-        FinishedRun finished = check.checkAndStore(folder, ended);
+        FinishedRun finished = check.checkAndStore(folder, loadResult);
         // After a failure the suite is red anyway, and later runs should look elsewhere.
-        memory.addTested(finished.faults(), running.orElseThrow().takeover().toNanos());
+        memory.addTested(finished.faults(), runningCluster.orElseThrow().takeover().toNanos());
         memory.addFatalCalls(finished.faults());
         if (finished.outcome().findings().isEmpty() && Files.exists(folder.data())) {
           Folders.deleteTemporary(folder.data());
@@ -125,32 +125,32 @@ public final class RunExecution {
   }
 
   /**
-   * Ends the run at once, whatever it does, because nobody needs its result. {@link #execute}
+   * Aborts the run at once, in any phase, because its result is no longer needed. {@link #execute}
    * returns an unknown verdict or throws. Thread-safe; only for runs in real time.
    */
-  public void cutOff() {
-    if (!cutOff) {
-      cutOff = true;
-      loop.ifPresent(this::end);
+  public void abort() {
+    if (!aborted) {
+      aborted = true;
+      eventLoop.ifPresent(this::abortEventLoop);
       check.cancel();
     }
   }
 
-  public boolean isCutOff() {
-    return cutOff;
+  public boolean isAborted() {
+    return aborted;
   }
 
   /**
    * Ends the run by an exception on its event loop; heals only faults that outlive Minos, since
    * only these can leave changes behind.
    */
-  private void end(Time time) {
-    boolean heals = request.test().deployment().world().outlivesMinos();
+  private void abortEventLoop(Time time) {
+    boolean mustHeal = request.test().deployment().world().outlivesMinos();
     Time.Timer unused =
         time.after(
             0,
             () -> {
-              throw heals
+              throw mustHeal
                   ? new IllegalStateException("the run was cut off")
                   : new RunAbortedException();
             });
@@ -158,46 +158,47 @@ public final class RunExecution {
 
   /** Removes the cluster immediately, because the program is about to end. Thread-safe. */
   public void removeCluster() {
-    running.ifPresent(Cluster::close);
+    runningCluster.ifPresent(Cluster::close);
   }
 
   private LoadPhase.Result run(RunFolder folder, RunInfo info, HistorySink sink)
       throws ClusterFailed, FileAccessException {
     Time time = request.run().newTime();
-    loop = Optional.of(time);
-    if (cutOff) {
-      end(time);
+    eventLoop = Optional.of(time);
+    if (aborted) {
+      abortEventLoop(time);
     }
-    try (ActiveFaultJournal journal = journal(folder);
-        ProbedCluster probed = probed(folder, time)) {
+    try (ActiveFaultJournal journal = openJournal(folder);
+        ProbedCluster probed = startAndProbe(folder, time)) {
       Cluster cluster = probed.cluster();
       memory.shareCallHits(cluster.nodes());
-      RunInfo full =
+      RunInfo fullInfo =
           info.withCluster(secrets.mask(cluster.description()))
-              .ofStore(request.system().storeName());
-      full.writeTo(folder);
-      LoadPhase.Result ended = load.run(cluster, probed.ballast(), time, full, sink, journal);
+              .withStoreName(request.system().storeName());
+      fullInfo.writeTo(folder);
+      LoadPhase.Result loadResult =
+          load.run(cluster, probed.ballast(), time, fullInfo, sink, journal);
       if (request.keepsCluster()) {
         cluster.howToReach().forEach(listener::notice);
       }
       cluster.remarks().forEach(listener::notice);
       cluster.removeOwnData().ifPresent(listener::notice);
       // If the history could not be written, the disk is full for all other files, too.
-      sink.verify();
-      ended.info().writeTo(folder);
+      sink.throwIfFailed();
+      loadResult.info().writeTo(folder);
       collectLogs(cluster, folder);
-      if (!request.keepsCluster() && !request.system().isAttached() && !cutOff) {
-        ended = ended.with(examine(cluster, folder, ended.outcome()));
+      if (!request.keepsCluster() && !request.system().isAttached() && !aborted) {
+        loadResult = loadResult.with(runPostMortem(cluster, folder, loadResult.outcome()));
       }
       listener.phase(
           request.keepsCluster() || request.system().isAttached()
               ? "leaving the cluster running"
               : "removing the cluster");
-      return ended;
+      return loadResult;
     }
   }
 
-  /** A running cluster, with the ballast that it takes. */
+  /** A running cluster, with the ballast that it accepts. */
   private record ProbedCluster(Cluster cluster, BallastLimits ballast) implements AutoCloseable {
     @Override
     public void close() {
@@ -206,27 +207,28 @@ public final class RunExecution {
   }
 
   /**
-   * A store must not fail the run over a value that it was never built for, so it may start anew.
+   * Starts and probes the cluster. A store must not fail the run over a value that it was never
+   * built for, so a cluster that the probe may have harmed is replaced.
    */
-  private ProbedCluster probed(RunFolder folder, Time time) throws ClusterFailed {
-    Cluster first = started(folder, time);
-    BallastProbe.Result found;
+  private ProbedCluster startAndProbe(RunFolder folder, Time time) throws ClusterFailed {
+    Cluster first = startCluster(folder, time);
+    BallastProbe.Result probeResult;
     try {
       load.requireFaults(first.lacks());
-      found = load.probe(first, time);
+      probeResult = load.probeBallast(first, time);
     } catch (ClusterFailed | RuntimeException e) {
       first.close();
       throw e;
     }
-    if (!found.mayHaveHarmed() || request.keepsCluster() || request.system().isAttached()) {
-      return new ProbedCluster(first, found.limits());
+    if (!probeResult.mayHaveHarmed() || request.keepsCluster() || request.system().isAttached()) {
+      return new ProbedCluster(first, probeResult.limits());
     }
-    LOG.info("starting the cluster again: {}", found.limits().reason().orElse(""));
+    LOG.info("starting the cluster again: {}", probeResult.limits().reason().orElse(""));
     first.close();
-    return new ProbedCluster(started(folder, time), found.limits());
+    return new ProbedCluster(startCluster(folder, time), probeResult.limits());
   }
 
-  private Cluster started(RunFolder folder, Time time) throws ClusterFailed {
+  private Cluster startCluster(RunFolder folder, Time time) throws ClusterFailed {
     Test test = request.test();
     cleanUpKilledRuns(test.deployment().world());
     int nodes = test.deployment().nodes();
@@ -249,12 +251,12 @@ public final class RunExecution {
             .leavingLogsIn(folder.nodes())
             .telling(listener);
     Cluster cluster = request.system().start(setup, time);
-    running = Optional.of(cluster);
+    runningCluster = Optional.of(cluster);
     return cluster;
   }
 
   /** Starts a fault journal if faults outlive a killed process. */
-  private ActiveFaultJournal journal(RunFolder folder) throws FileAccessException {
+  private ActiveFaultJournal openJournal(RunFolder folder) throws FileAccessException {
     return request.test().deployment().world().keepsJournal()
         ? ActiveFaultJournalFile.begin(folder, name(folder), request.keepsCluster())
         : ActiveFaultJournal.NONE;
@@ -271,7 +273,7 @@ public final class RunExecution {
     }
     try {
       (world.keepsJournal() ? KilledRuns.find(request.results()) : new KilledRuns(List.of()))
-          .cleanUp(broken -> request.system().removeLeftovers(world, broken))
+          .cleanUp(abandonedRuns -> request.system().removeLeftovers(world, abandonedRuns))
           .forEach(this::warn);
     } catch (ClusterFailed | FileAccessException e) {
       warn(String.valueOf(e.getMessage()));
@@ -288,15 +290,15 @@ public final class RunExecution {
   }
 
   /**
-   * The data is copied in any case: only the checks after the removal of the cluster tell whether
-   * it is needed.
+   * Always copies the data: whether it is needed is known only from the checks, which run after the
+   * cluster is removed.
    */
-  private Outcome examine(Cluster cluster, RunFolder folder, Outcome outcome)
+  private Outcome runPostMortem(Cluster cluster, RunFolder folder, Outcome outcome)
       throws FileAccessException {
     PostMortem postMortem = new PostMortem(folder, secrets);
-    Outcome withStacks = postMortem.withStacks(outcome, cluster);
+    Outcome withStacks = postMortem.collectStacks(outcome, cluster);
     try {
-      postMortem.keepData(cluster);
+      postMortem.saveData(cluster);
     } catch (IOException | RuntimeException e) {
       LOG.warn("could not keep the nodes' data: {}", e.toString());
     }

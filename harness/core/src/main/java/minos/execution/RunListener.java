@@ -22,7 +22,7 @@ public interface RunListener extends StartProgress {
   default void status(RunStatus status) {}
 
   /** How much of the run has been checked; called before each status. */
-  default void checked(Progress progress) {}
+  default void checkProgress(Progress progress) {}
 
   /** Called with information that the user asked for, in one line. */
   @Override

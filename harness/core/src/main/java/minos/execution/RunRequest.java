@@ -13,11 +13,11 @@ import minos.run.Test;
 import minos.run.Workload;
 
 /**
- * A test to run, and how.
+ * A test to run, and how to run it.
  *
  * @param results folder of all runs
- * @param limits of the check
- * @param knossos checks the history, too, if the workload is about linearizability
+ * @param limits resource limits for the check
+ * @param knossos also checks the history, if the workload is checked for linearizability
  */
 public record RunRequest(
     RunnableTest run, Path results, Limits limits, Set<Mode> modes, Optional<Knossos> knossos) {
@@ -28,7 +28,10 @@ public record RunRequest(
     /** The first contradiction ends the load. */
     FAIL_FAST,
 
-    /** The seed is not run a second time, because another run of its series is. */
+    /**
+     * Skips the second run of the seed, because another run of the series already checks
+     * determinism.
+     */
     ONLY_ONCE
   }
 
@@ -50,7 +53,7 @@ public record RunRequest(
     return new RunRequest(run, results, other, modes, knossos);
   }
 
-  /** A copy that also has this mode, if it is wanted. */
+  /** A copy with this mode added, if {@code wanted} is true. */
   public RunRequest with(Mode mode, boolean wanted) {
     Set<Mode> all =
         Stream.concat(modes.stream(), Stream.of(mode).filter(it -> wanted))
@@ -58,7 +61,7 @@ public record RunRequest(
     return new RunRequest(run, results, limits, all, knossos);
   }
 
-  public RunRequest confirmedBy(Optional<Knossos> other) {
+  public RunRequest withKnossos(Optional<Knossos> other) {
     return new RunRequest(run, results, limits, modes, other);
   }
 
@@ -79,8 +82,8 @@ public record RunRequest(
   }
 
   /**
-   * Runs whose settings are drawn from the seed always do: they search for bugs of the store. So do
-   * those of a user's code.
+   * Whether the nodes' invariants are checked. Always true for swarm runs, which search for bugs in
+   * the store, and for simulations of a user's code.
    */
   boolean checksInvariants() {
     return test().faults().checksNodes()
@@ -88,7 +91,9 @@ public record RunRequest(
         || system().simulatesForeignCode();
   }
 
-  /** Whether the seed is run again, to compare the histories; a run that ends early cannot be. */
+  /**
+   * Whether the seed is run again to compare the histories; not possible if the run may end early.
+   */
   boolean runsTwice() {
     return system().simulatesForeignCode() && !modes.contains(Mode.ONLY_ONCE) && !failFast();
   }

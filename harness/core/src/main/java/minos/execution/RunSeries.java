@@ -23,16 +23,16 @@ public final class RunSeries {
    * ParallelRuns#inOrder}.
    */
   public <A, R> void runAll(
-      List<A> all, int together, ParallelRuns.Work<A, R> work, Consumer<R> listener)
+      List<A> tasks, int parallelism, ParallelRuns.Work<A, R> work, Consumer<R> listener)
       throws FileAccessException, ClusterFailed {
     ParallelRuns.Work<A, Optional<R>> unlessStopped =
-        asked -> stopped ? Optional.empty() : Optional.of(work.perform(asked));
+        task -> stopped ? Optional.empty() : Optional.of(work.perform(task));
     try {
       ParallelRuns.inOrder(
-          all,
-          together,
+          tasks,
+          parallelism,
           unlessStopped,
-          (asked, result) -> result.orThrow(Exception.class).ifPresent(listener));
+          (task, result) -> result.orThrow(Exception.class).ifPresent(listener));
     } catch (FileAccessException | ClusterFailed | RuntimeException e) {
       throw e;
     } catch (Exception e) {

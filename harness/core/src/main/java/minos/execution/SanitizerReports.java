@@ -22,71 +22,73 @@ final class SanitizerReports {
   private static final int LINES_MAX = 200;
   private static final int FINDINGS_MAX = 10;
 
-  private final Map<Signature, Finding> complete = new LinkedHashMap<>();
-  private final List<NodeLogs.Line> current = new ArrayList<>();
+  private final Map<Signature, Finding> completeFindings = new LinkedHashMap<>();
+  private final List<NodeLogs.Line> reportLines = new ArrayList<>();
 
-  /** A kill may cut a report short, which then looks like that of another bug. */
-  private Optional<Finding> incomplete = Optional.empty();
+  /** A kill may truncate a report, which then looks like the report of another bug. */
+  private Optional<Finding> truncatedFinding = Optional.empty();
 
-  static List<Finding> in(NodeLogs logs) throws FileAccessException {
+  static List<Finding> findIn(NodeLogs logs) throws FileAccessException {
     SanitizerReports reports = new SanitizerReports();
-    logs.scan(text -> !reports.current.isEmpty() || begins(text), reports::add);
+    logs.scan(text -> !reports.reportLines.isEmpty() || startsReport(text), reports::add);
     return reports.finish();
   }
 
-  private static boolean begins(String text) {
-    return KEYWORDS.test(text) && ErrorReport.SANITIZER.matcher(text).find();
+  private static boolean startsReport(String text) {
+    return KEYWORDS.test(text) && ErrorReport.SANITIZER_START.matcher(text).find();
   }
 
   void add(NodeLogs.Line line) {
-    boolean begins = begins(line.text());
-    if (!current.isEmpty()
-        && (begins
-            || !line.node().equals(current.getFirst().node())
-            || current.size() == LINES_MAX)) {
-      end(false);
+    boolean startsReport = startsReport(line.text());
+    if (!reportLines.isEmpty()
+        && (startsReport
+            || !line.node().equals(reportLines.getFirst().node())
+            || reportLines.size() == LINES_MAX)) {
+      finishReport(false);
     }
-    if (begins || !current.isEmpty()) {
-      current.add(line);
-      // UBSan of GCC ends with an empty line.
+    if (startsReport || !reportLines.isEmpty()) {
+      reportLines.add(line);
+      // GCC's UBSan ends a report with an empty line.
       if (ErrorReport.SANITIZER_END.matcher(line.text()).find()
-          || (line.text().isEmpty() && current.getFirst().text().contains("runtime error"))) {
+          || (line.text().isEmpty() && reportLines.getFirst().text().contains("runtime error"))) {
         // Go begins and ends a report with the same line.
-        end(
+        finishReport(
             !line.text().startsWith("=")
-                || current.stream().anyMatch(it -> it.text().startsWith("Goroutine ")));
+                || reportLines.stream().anyMatch(it -> it.text().startsWith("Goroutine ")));
       }
     }
   }
 
-  private void end(boolean isComplete) {
-    NodeLogs.Line first = current.getFirst();
+  private void finishReport(boolean isComplete) {
+    NodeLogs.Line first = reportLines.getFirst();
     ErrorReport report =
         ErrorReport.ofSanitizer(
-            current.stream().map(NodeLogs.Line::text).collect(Collectors.joining("\n")));
-    current.clear();
+            reportLines.stream().map(NodeLogs.Line::text).collect(Collectors.joining("\n")));
+    reportLines.clear();
     Finding finding =
         Finding.of(
                 RunCheck.LOG_REPORTS,
                 true,
                 List.of(
                     "%s has logged a report: %s."
-                        .formatted(first.node(), report.signature().inWords())))
+                        .formatted(first.node(), report.signature().describe())))
             .with(
                 report.signature(),
                 Finding.Evidence.at(
                     first.node(), OptionalLong.of(Math.max(0, first.nanos())), report.text()));
     if (!isComplete) {
-      incomplete = Optional.of(incomplete.orElse(finding));
-    } else if (complete.size() < FINDINGS_MAX) {
-      complete.putIfAbsent(report.signature(), finding);
+      truncatedFinding = Optional.of(truncatedFinding.orElse(finding));
+    } else if (completeFindings.size() < FINDINGS_MAX) {
+      completeFindings.putIfAbsent(report.signature(), finding);
     }
   }
 
   List<Finding> finish() {
-    if (!current.isEmpty()) {
-      end(false);
+    if (!reportLines.isEmpty()) {
+      finishReport(false);
     }
-    return complete.isEmpty() ? incomplete.stream().toList() : List.copyOf(complete.values());
+    return completeFindings.isEmpty()
+        ? truncatedFinding.stream().toList()
+        : List.copyOf(completeFindings.values());
   }
 }

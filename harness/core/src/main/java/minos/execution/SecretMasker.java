@@ -22,16 +22,16 @@ import minos.outcome.Finding;
 import minos.results.FileAccessException;
 
 /**
- * Masks secrets in what a run records. In JSON it changes only texts that come from the store, so
+ * Masks secrets in what a run records. In JSON it changes only strings that come from the store, so
  * that a password such as {@code read} cannot damage a history.
  */
 record SecretMasker(Secrets secrets) {
-  private static final int CHUNK = 1 << 20;
+  private static final int CHUNK_BYTES = 1 << 20;
 
-  /** How much of a chunk is read again with the next one, for a secret that is in both. */
-  private static final int OVERLAP = 1 << 14;
+  /** Consecutive chunks overlap by this much, so that a secret on a boundary is found. */
+  private static final int OVERLAP_BYTES = 1 << 14;
 
-  private static final Set<String> TEXTS_OF_THE_STORE = Set.of("error", "evidence", Op.EXCHANGE);
+  private static final Set<String> STORE_OUTPUT_FIELDS = Set.of("error", "evidence", Op.EXCHANGE);
 
   String mask(String text) {
     return secrets.mask(text);
@@ -48,12 +48,12 @@ record SecretMasker(Secrets secrets) {
   }
 
   Op mask(Op op) {
-    if (secrets.isEmpty() || Collections.disjoint(op.extra().keySet(), TEXTS_OF_THE_STORE)) {
+    if (secrets.isEmpty() || Collections.disjoint(op.extra().keySet(), STORE_OUTPUT_FIELDS)) {
       return op;
     }
     Map<String, Object> extra = new LinkedHashMap<>(op.extra());
     extra.replaceAll((name, value) ->
-        !TEXTS_OF_THE_STORE.contains(name)
+        !STORE_OUTPUT_FIELDS.contains(name)
             ? value
             : value instanceof List<?> lines
                 ? mask(lines.stream().map(String::valueOf).toList())
@@ -66,7 +66,7 @@ record SecretMasker(Secrets secrets) {
     return new FaultRecord(
         fault.fault(),
         fault.value(),
-        fault.askedNanos(),
+        fault.requestedNanos(),
         mask(fault.injection()),
         mask(fault.healing()),
         mask(fault.errors()),
@@ -100,9 +100,9 @@ record SecretMasker(Secrets secrets) {
   private void maskLog(Path log) throws IOException {
     log.toFile().setWritable(true);
     try (RandomAccessFile file = new RandomAccessFile(log.toFile(), "rw")) {
-      byte[] bytes = new byte[CHUNK];
-      for (long from = 0; from < file.length(); from += CHUNK - OVERLAP) {
-        int length = (int) Math.min(CHUNK, file.length() - from);
+      byte[] bytes = new byte[CHUNK_BYTES];
+      for (long from = 0; from < file.length(); from += CHUNK_BYTES - OVERLAP_BYTES) {
+        int length = (int) Math.min(CHUNK_BYTES, file.length() - from);
         file.seek(from);
         file.readFully(bytes, 0, length);
         if (secrets.maskInPlace(bytes, length)) {
@@ -113,25 +113,32 @@ record SecretMasker(Secrets secrets) {
     }
   }
 
-  /** For a finding whose operations have not passed through the history. */
+  /**
+   * Masks the counterexample of a finding whose operations were not already masked as part of the
+   * history.
+   */
   Finding maskCounterexample(Finding finding) {
     return finding.with(
         finding.signature(),
         Finding.Evidence.of(finding.evidence().counterexample().map(this::masked)));
   }
 
-  private Counterexample masked(Counterexample found) {
-    if (!(found.certificate() instanceof Certificate.Told told)) {
-      return found;
+  private Counterexample masked(Counterexample counterexample) {
+    if (!(counterexample.certificate() instanceof Certificate.Told told)) {
+      return counterexample;
     }
     UnaryOperator<Operation> masked =
         it -> new Operation(it.invocation(), it.completion().map(this::maskWithValue));
     List<Operation> core = told.operations().stream().map(masked).toList();
     Certificate proof =
         new Certificate.Told(
-            told.rule(), core, told.evidence().mapTexts(secrets::mask), told.isTitled());
+            told.rule(), core, told.evidence().mapStrings(secrets::mask), told.isTitled());
     return new Counterexample(
-        masked.apply(found.refused()), found.possible(), proof, found.explanation(), found.order());
+        masked.apply(counterexample.refused()),
+        counterexample.possible(),
+        proof,
+        counterexample.explanation(),
+        counterexample.order());
   }
 
   private Op maskWithValue(Op op) {

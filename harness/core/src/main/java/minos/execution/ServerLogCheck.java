@@ -28,20 +28,22 @@ import minos.text.KeywordFilter;
 final class ServerLogCheck {
   static final String NAME = "server logs";
 
-  /** How inexact the times of log lines may be, compared with those of faults. */
-  private static final long INEXACT_NANOS = 2_000_000_000;
+  /** The tolerance when comparing the times of log lines with the times of faults. */
+  private static final long TIME_TOLERANCE_NANOS = 2_000_000_000;
 
   private final ServerLogFormat format;
   private final List<FaultRecord> faults;
   private final boolean mayRestart;
-  private final Map<Long, NodeLogs.Line> leaders = new HashMap<>();
-  private final Map<String, Commit> commits = new HashMap<>();
+  private final Map<Long, NodeLogs.Line> leaderByTerm = new HashMap<>();
+  private final Map<String, Commit> commitByNode = new HashMap<>();
 
   /** A commit index, and the line that states it. */
   private record Commit(long index, NodeLogs.Line line) {}
 
   /**
-   * @param faults of the run: after a restart, the commit index may be lower
+   * Creates the check for one run.
+   *
+   * @param faults the run's faults; after a restart, the commit index may be lower
    * @param mayRestart whether servers may also have restarted by themselves
    */
   ServerLogCheck(ServerLogFormat format, List<FaultRecord> faults, boolean mayRestart) {
@@ -50,7 +52,7 @@ final class ServerLogCheck {
     this.mayRestart = mayRestart;
   }
 
-  static Outcome extend(
+  static Outcome addTo(
       Outcome outcome, ServerLogFormat format, NodeLogs logs, List<FaultRecord> faults)
       throws FileAccessException {
     Roles roles = logs.info().test().deployment().roles();
@@ -72,25 +74,29 @@ final class ServerLogCheck {
                 .anyMatch(it -> StoreFailure.foundBy(it.check()).isPresent()));
     NodeLogs.Selection wanted =
         new NodeLogs.Selection(
-            KeywordFilter.before(format.lines())
+            KeywordFilter.prefilterFor(format.lines())
                 .or(text -> LogLineState.mayHaveField(format, text)),
             line ->
                 isOfClientRole.test(line.node())
                     && !LogLineState.of(format, line.text()).isEmpty());
-    return outcome.with(RunCheck.SERVER_LOGS, check.check(logs.wholeLogs(wanted)));
+    return outcome.with(RunCheck.SERVER_LOGS, check.check(logs.verbatimLogs(wanted)));
   }
 
   /**
-   * @param logs of all servers; each has its lines in the order in which they were written
+   * Checks the logs up to the first violation.
+   *
+   * @param logs the logs of all servers, each with its lines in the order in which they were
+   *     written
    */
   Verdict check(List<List<NodeLogs.Line>> logs) {
     boolean isEmpty = true;
     for (List<NodeLogs.Line> log : logs) {
-      commits.clear(); // another log of the same server may begin earlier
+      commitByNode.clear(); // another log of the same server may begin earlier
       for (NodeLogs.Line line : log) {
         Map<String, String> state = LogLineState.of(format, line.text());
         isEmpty &= state.isEmpty();
-        Optional<String> violation = twoLeaders(line, state).or(() -> decrease(line, state));
+        Optional<String> violation =
+            checkSingleLeader(line, state).or(() -> checkCommitIndex(line, state));
         if (violation.isPresent()) {
           return Verdict.invalid(NAME, violation.get());
         }
@@ -101,32 +107,32 @@ final class ServerLogCheck {
         : Verdict.valid(NAME);
   }
 
-  private Optional<String> twoLeaders(NodeLogs.Line line, Map<String, String> state) {
+  private Optional<String> checkSingleLeader(NodeLogs.Line line, Map<String, String> state) {
     Optional<Long> term = LogLineState.number(state, ServerLogFormat.TERM);
     String role = state.getOrDefault(ServerLogFormat.ROLE, "");
     if (term.isEmpty() || !format.leader().matcher(role).find()) {
       return Optional.empty();
     }
-    NodeLogs.Line own = new NodeLogs.Line(line.nanos(), node(line, state), line.text());
-    NodeLogs.Line other = leaders.putIfAbsent(term.get(), own);
-    return other == null || other.node().equals(own.node())
+    NodeLogs.Line claim = new NodeLogs.Line(line.nanos(), node(line, state), line.text());
+    NodeLogs.Line earlierClaim = leaderByTerm.putIfAbsent(term.get(), claim);
+    return earlierClaim == null || earlierClaim.node().equals(claim.node())
         ? Optional.empty()
         : Optional.of(
             "Two servers led in term %d: %s, and %s."
-                .formatted(term.get(), quoted(other), quoted(own)));
+                .formatted(term.get(), quoted(earlierClaim), quoted(claim)));
   }
 
-  private Optional<String> decrease(NodeLogs.Line line, Map<String, String> state) {
+  private Optional<String> checkCommitIndex(NodeLogs.Line line, Map<String, String> state) {
     Optional<Long> index = LogLineState.number(state, ServerLogFormat.COMMIT);
     if (index.isEmpty()) {
       return Optional.empty();
     }
     String node = node(line, state);
-    Commit before = commits.put(node, new Commit(index.get(), line));
+    Commit before = commitByNode.put(node, new Commit(index.get(), line));
     return before == null
             || before.index() <= index.get()
             || mayRestart
-            || isRestarted(node, before.line().nanos(), line.nanos())
+            || faultMayHaveRestarted(node, before.line().nanos(), line.nanos())
         ? Optional.empty()
         : Optional.of(
             "The commit index of %s decreased from %d to %d: %s, and then %s."
@@ -138,14 +144,14 @@ final class ServerLogCheck {
   }
 
   /** Whether a fault may have restarted the server between two lines. */
-  private boolean isRestarted(String node, long from, long to) {
+  private boolean faultMayHaveRestarted(String node, long from, long to) {
     return faults.stream()
         .filter(fault -> !fault.fault().family().has(FamilyTrait.KEEPS_PROCESSES))
         .filter(fault -> fault.nodes().isEmpty() || fault.nodes().contains(node))
         .anyMatch(fault -> {
           Long healed = fault.healedNanos();
-          return fault.askedNanos() <= to + INEXACT_NANOS
-              && (healed == null || healed >= from - INEXACT_NANOS);
+          return fault.requestedNanos() <= to + TIME_TOLERANCE_NANOS
+              && (healed == null || healed >= from - TIME_TOLERANCE_NANOS);
         });
   }
 

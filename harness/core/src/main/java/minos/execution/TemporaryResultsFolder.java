@@ -12,7 +12,9 @@ import minos.results.RunFolder;
 import minos.results.RunInfo;
 import minos.results.VerdictJson;
 
-/** Runs whose files are deleted, except for those that are moved to the results of the user. */
+/**
+ * A temporary folder for runs; their files are deleted unless they are moved to the user's results.
+ */
 public record TemporaryResultsFolder(Path folder) implements AutoCloseable {
   public static TemporaryResultsFolder create() throws FileAccessException {
     Path parent = Path.of(System.getProperty("java.io.tmpdir"));
@@ -25,11 +27,11 @@ public record TemporaryResultsFolder(Path folder) implements AutoCloseable {
    * Moves a run that was stopped at its violation to the user's results, as if it had been there
    * from the start.
    *
-   * @param how it was shrunk, see {@link RunInfo#shrunk(String)}
+   * @param shrinkNote describes how the run was shrunk; see {@link RunInfo#shrunk(String)}
    */
-  public FinishedRun keep(FinishedRun finished, String how, Path results)
+  public FinishedRun moveToResults(FinishedRun finished, String shrinkNote, Path results)
       throws FileAccessException {
-    RunInfo info = finished.info().shrunk(how);
+    RunInfo info = finished.info().shrunk(shrinkNote);
     RunFolder from = finished.folder();
     RunFolder to = RunFolder.create(results, info.test().name(), info.started());
     move(from, to);

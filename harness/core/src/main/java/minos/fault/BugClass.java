@@ -5,8 +5,8 @@ import java.util.stream.Stream;
 import minos.untested.NotTested.Importance;
 
 /**
- * Bugs that the same types of faults provoke, named by these faults; those that are found most
- * often come first. A run says which of them it has not tested for.
+ * Classes of bugs, each named after the types of faults that provoke it; the most frequently found
+ * come first. A run reports which classes it has not tested for.
  */
 public enum BugClass {
   PARTITIONS("partitions", Importance.HIGH, Remedy.LINKS),
@@ -39,20 +39,20 @@ public enum BugClass {
 
   private final String title;
   private final Importance importance;
-  private final String toEnable;
+  private final String remedy;
 
-  BugClass(String title, Importance importance, String toEnable) {
+  BugClass(String title, Importance importance, String remedy) {
     this.title = title;
     this.importance = importance;
-    this.toEnable = toEnable;
+    this.remedy = remedy;
   }
 
-  /** This class with the types that provoke its bugs. */
+  /** The topic of this class, with the fault types that provoke its bugs. */
   public FaultTopic topic() {
     List<FaultType> types =
         Stream.<FaultType>of(BuiltInFaultType.values())
             .filter(type -> type.definition().provokes.contains(this))
             .toList();
-    return new FaultTopic(title, importance, toEnable, types);
+    return new FaultTopic(title, importance, remedy, types);
   }
 }

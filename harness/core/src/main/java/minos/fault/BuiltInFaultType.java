@@ -31,11 +31,11 @@ import minos.fault.target.FaultTarget;
 public enum BuiltInFaultType implements FaultType {
   PARTITION(
       partition(Manner.DROP, Capability.PARTITION, "partitions the network between nodes")
-          .survived()
+          .survivable()
           .denseWeight(2)),
   PARTITION_REJECT(
       partition(Manner.REJECT, Capability.REJECT, "partition that resets connections at once")
-          .survived()),
+          .survivable()),
   PARTITION_FLAP(
       partition(
           Manner.FLAP, Capability.PARTITION, "partition that is healed and restored every 0.5 s")),
@@ -44,8 +44,8 @@ public enum BuiltInFaultType implements FaultType {
               Manner.DISCARD,
               Capability.HELD_DATA,
               "partition that loses the data sent meanwhile, instead of delivering it late")
-          .survived()
-          .notWithFamily()),
+          .survivable()
+          .notSelectedWithFamily()),
   PARTITION_CLIENT(
       define(Family.PARTITION, Capability.PARTITION_CLIENT, "clients cannot reach some nodes")),
   PARTITION_CLIENT_REPLIES(
@@ -54,24 +54,25 @@ public enum BuiltInFaultType implements FaultType {
           Capability.PARTITION_CLIENT,
           "some nodes receive requests, but their responses are lost")),
   PACKETS_LOSS(packets(Trouble.LOSS)),
-  PACKETS_DELAY(packets(Trouble.DELAY).survived().denseWeight(4).provokes(BugClass.DELAYS)),
-  /** Most stores have no leader meanwhile. */
+  PACKETS_DELAY(packets(Trouble.DELAY).survivable().denseWeight(4).provokes(BugClass.DELAYS)),
+  /** Most stores have no leader during this fault. */
   PACKETS_LATE(
       packets(
               Trouble.DELAY,
               "delays packets by up to 1.5 s, so that nodes hear late of a new leader")
-          .troubleAmount(NodeChanges::lateMillis)
-          .notWithFamily()
+          .packetFaultAmount(NodeChanges::lateMillis)
+          .notSelectedWithFamily()
           .provokes(BugClass.DELAYS)),
   PACKETS_DUPLICATE(packets(Trouble.DUPLICATE)),
   PACKETS_REORDER(packets(Trouble.REORDER)),
   PACKETS_CORRUPT(packets(Trouble.CORRUPT)),
   PACKETS_HALF_OPEN(packets(Trouble.HALF_OPEN)),
   PACKETS_RATE(packets(Trouble.RATE)),
-  PACKETS_HOLD(packets(Trouble.HOLD).survived().notWithFamily().provokes(BugClass.DELAYS)),
+  PACKETS_HOLD(
+      packets(Trouble.HOLD).survivable().notSelectedWithFamily().provokes(BugClass.DELAYS)),
   KILL(
       kill(Node::kill, Capability.KILL, "kill -9, restarted later")
-          .survived()
+          .survivable()
           .denseWeight(3)
           .provokes(BugClass.CRASHES)),
   KILL_FOR_GOOD(
@@ -79,16 +80,16 @@ public enum BuiltInFaultType implements FaultType {
               Node::killForGood,
               Capability.KILL_FOR_GOOD,
               "kill -9, never restarted; a majority stays up")
-          .hitsFew()
+          .hitsMinorityOnly()
           .dense(DenseUse.ALONE)),
   PAUSE(
       define(Family.PAUSE, Capability.PAUSE, "SIGSTOP, later SIGCONT")
-          .does(Node::pause)
-          .survived()
+          .withAction(Node::pause)
+          .survivable()
           .provokes(BugClass.PAUSES)),
   STOP(
       kill(Node::stop, Capability.STOP, "SIGTERM, restarted later")
-          .survived()
+          .survivable()
           .provokes(BugClass.STOPS)),
   POWER_LOSS(
       kill(
@@ -96,7 +97,7 @@ public enum BuiltInFaultType implements FaultType {
               Capability.POWER_LOSS,
               "power loss: loses all writes not yet fsynced; restarted later")
           .operation("lose-power")
-          .survived()
+          .survivable()
           .provokes(BugClass.CRASHES, BugClass.MISSING_FSYNC)),
   POWER_LOSS_TORN(
       kill(
@@ -104,21 +105,21 @@ public enum BuiltInFaultType implements FaultType {
               Capability.TORN_WRITES,
               "power loss that keeps a random part of the writes not yet fsynced")
           .operation("lose-power-torn")
-          .survived()
+          .survivable()
           .provokes(BugClass.CRASHES, BugClass.MISSING_FSYNC)),
   WIPE(
       wipe(
           NodeChange.Plain.WIPE,
           Capability.WIPE,
           "kill -9 that also deletes the disk; rejoins as a new member")),
-  /** Most stores do not survive it. */
+  /** Most stores do not survive this fault. */
   WIPE_RESTART(
       wipe(
               NodeChange.Plain.WIPE_AND_RESTART,
               Capability.WIPE_RESTART,
               "kill -9 that also deletes the disk, and a restart under the old name, as of a"
                   + " container without a volume; readmitted as a new member later")
-          .notWithFamily()
+          .notSelectedWithFamily()
           .dense(DenseUse.DAMAGE)),
   CRASH_BEFORE_LOG_FORCE(
       crash(CrashPoint.BEFORE_LOG_FORCE, "after appending log entries, before the fsync")),
@@ -140,62 +141,65 @@ public enum BuiltInFaultType implements FaultType {
           "after renaming a snapshot into place, before the fsync")),
   CLOCK_JUMP(
       define(Family.CLOCK, Capability.CLOCK_WALL, "the wall clock jumps")
-          .changes(NodeChanges::jump)
-          .survived()
+          .withChange(NodeChanges::jump)
+          .survivable()
           .provokes(BugClass.CLOCK_JUMPS)),
   CLOCK_STROBE(
       define(Family.CLOCK, Capability.CLOCK_WALL, "the wall clock jumps back and forth")
-          .changes(NodeChanges::strobe)
-          .survived()
+          .withChange(NodeChanges::strobe)
+          .survivable()
           .provokes(BugClass.CLOCK_JUMPS)),
   CLOCK_FAST(
       define(Family.CLOCK, Capability.CLOCK_RATE, "clocks and timers run too fast")
-          .changes(seed -> NodeChanges.FAST_CLOCK)
+          .withChange(seed -> NodeChanges.FAST_CLOCK)
           .provokes(BugClass.CLOCK_DRIFT)),
   CLOCK_SLOW(
       define(Family.CLOCK, Capability.CLOCK_RATE, "clocks and timers run too slowly")
-          .changes(seed -> NodeChanges.SLOW_CLOCK)
+          .withChange(seed -> NodeChanges.SLOW_CLOCK)
           .provokes(BugClass.CLOCK_DRIFT)),
   DISK_FLIP_LOG(
       corruption(FileCorruption.FLIP_LOG, "flips one bit of the log while the node is down")
-          .survived()
+          .survivable()
           .denseWeight(4)),
   DISK_FLIP_SNAPSHOT(
       corruption(FileCorruption.FLIP_SNAPSHOT, "flips one bit of a snapshot while the node is down")
-          .survived()),
-  /** Not survived: a log that was cut short looks like one that a crash has torn. */
+          .survivable()),
+  /**
+   * A correct store need not survive this: a truncated log looks like a write that a crash has
+   * torn.
+   */
   DISK_TRUNCATE_LOG(
       corruption(FileCorruption.TRUNCATE_LOG, "truncates the log while the node is down")),
   DISK_TRUNCATE_SNAPSHOT(
       corruption(FileCorruption.TRUNCATE_SNAPSHOT, "truncates a snapshot while the node is down")
-          .survived()),
+          .survivable()),
   DISK_REVERT_LOG(
       corruption(
               FileCorruption.REVERT_LOG,
               "puts back an older copy of a log file while the node is down")
-          .notWithFamily()),
+          .notSelectedWithFamily()),
   DISK_REVERT_SNAPSHOT(
       corruption(
               FileCorruption.REVERT_SNAPSHOT,
               "puts back an older copy of a snapshot while the node is down")
-          .notWithFamily()),
+          .notSelectedWithFamily()),
   DISK_SLOW(
       define(Family.DISK, Capability.DISK_SLOW, "every fsync takes longer")
-          .changes(seed -> new NodeChange.SlowFsyncs(seed.between(20, 400)))),
+          .withChange(seed -> new NodeChange.SlowFsyncs(seed.between(20, 400)))),
   DISK_FULL(
       define(Family.DISK, Capability.DISK_TROUBLE, "no file can grow (ENOSPC)")
-          .changes(seed -> NodeChange.Plain.FULL)
+          .withChange(seed -> NodeChange.Plain.FULL)
           .provokes(BugClass.FAILING_DISKS)),
   DISK_FAIL(
       define(Family.DISK, Capability.DISK_TROUBLE, "one fsync fails (EIO)")
-          .changes(seed -> NodeChange.Plain.FAIL)
+          .withChange(seed -> NodeChange.Plain.FAIL)
           .provokes(BugClass.FAILING_DISKS)),
   MEMBERS_REMOVE(
       members(
               NodeChange.Plain.REMOVE,
               Capability.MEMBERSHIP,
               "removes several members at the same time, and adds them again later")
-          .survived()),
+          .survivable()),
   MEMBERS_REPLACE(
       members(
           NodeChange.Plain.REPLACE,
@@ -213,34 +217,34 @@ public enum BuiltInFaultType implements FaultType {
               Capability.MEMBER_ROLES,
               "transfers leadership to the chosen nodes at the same time")
           .alsoNeeds(Capability.TRANSFER)
-          .survived()),
+          .survivable()),
   MEMBERS_JOIN(
       members(
               NodeChange.Plain.JOIN,
               Capability.SPARES,
               "starts a spare node, and adds it to the members for good")
           .hitsOne()
-          .survived()
-          .notWithFamily()),
+          .survivable()
+          .notSelectedWithFamily()),
   CPU_THROTTLE(
       define(Family.RESOURCES, Capability.CPU, "limits a node to about a tenth of a processor")
-          .changes(NodeChanges::cpu)
+          .withChange(NodeChanges::cpu)
           .operation("throttle-cpu")
           .dense(DenseUse.BACKGROUND)),
   MEMORY_LIMIT(
       define(Family.RESOURCES, Capability.MEMORY, "limits memory to just above current use")
-          .changes(NodeChanges::memory)
+          .withChange(NodeChanges::memory)
           .operation("limit-memory")),
   UPGRADE(
       define(
               Family.UPGRADE,
               Capability.UPGRADE,
               "restarts one node after the other with the next version of the store")
-          .survived()
+          .survivable()
           .provokes(BugClass.UPGRADES)),
   DELETE_POD(
       kill(Node::deletePod, Capability.POD_DELETION, "a new pod at a new address")
-          .notWithFamily()
+          .notSelectedWithFamily()
           .provokes(BugClass.CRASHES)),
   CRASH_AT_CALL(
       atCall(
@@ -256,10 +260,10 @@ public enum BuiltInFaultType implements FaultType {
       atCall(
               CallPoint.Then.FAIL,
               "fails one write, creation or rename of a file (ENOSPC); restarted later")
-          .notWithFamily()
+          .notSelectedWithFamily()
           .denseWeight(2));
 
-  /** Kept, since a hunt looks faults up by name hundreds of times for each test that it draws. */
+  /** Cached, since a hunt looks faults up by name hundreds of times for each test that it draws. */
   private static final Map<BuiltInFaultType, List<Fault>> FAULTS = new ConcurrentHashMap<>();
 
   private final String label = name().toLowerCase(Locale.ROOT).replace('_', '-');
@@ -281,7 +285,10 @@ public enum BuiltInFaultType implements FaultType {
     return definition;
   }
 
-  /** A store that keeps no record elsewhere cannot notice such a fault. */
+  /**
+   * Whether the fault reverts a file to an older copy, which a store cannot notice unless it keeps
+   * a record elsewhere.
+   */
   public boolean revertsFile() {
     return this == DISK_REVERT_LOG || this == DISK_REVERT_SNAPSHOT;
   }

@@ -20,7 +20,7 @@ public record CustomFaultType(String label) implements FaultType {
   private static final FaultDefinition DEFINITION =
       FaultDefinition.define(
               Family.CUSTOM, Capability.CUSTOM_FAULTS, "runs a command that the store defines")
-          .survived();
+          .survivable();
 
   private static final Pattern NAME = Pattern.compile("[a-z][a-z0-9]*(-[a-z0-9]+)*");
 
@@ -43,34 +43,34 @@ public record CustomFaultType(String label) implements FaultType {
   }
 
   private static boolean isReserved(String name) {
-    Stream<String> ofTypes =
+    Stream<String> typeNames =
         Arrays.stream(BuiltInFaultType.values())
             .flatMap(type -> Stream.of(type.label(), type.operation()));
-    Stream<String> ofFamilies =
+    Stream<String> familyNames =
         Arrays.stream(Family.values())
-            .flatMap(family -> Stream.of(family.label(), family.healing()));
-    return Stream.of(ofTypes, ofFamilies, NamedFaults.KEYWORDS.stream())
+            .flatMap(family -> Stream.of(family.label(), family.healOperation()));
+    return Stream.of(typeNames, familyNames, NamedFaults.KEYWORDS.stream())
         .flatMap(names -> names)
         .anyMatch(name::equals);
   }
 
   /** Parses the label of a fault that an earlier run recorded; its store may no longer exist. */
-  static Optional<Fault> recorded(String label) {
-    String plain = label.replaceFirst("@.*", "");
-    return targetOf(plain)
-        .map(target -> plain.substring(0, plain.length() - target.length() - 1))
+  static Optional<Fault> fromRecordedLabel(String label) {
+    String withoutRole = label.replaceFirst("@.*", "");
+    return targetOf(withoutRole)
+        .map(target -> withoutRole.substring(0, withoutRole.length() - target.length() - 1))
         .filter(name -> whyInvalid(name).isEmpty())
-        .flatMap(name -> new CustomFaultType(name).labelled(label));
+        .flatMap(name -> new CustomFaultType(name).findByLabel(label));
   }
 
-  /** The name of the targets at the end of a label; the longest possible one. */
+  /** The longest suffix of a label that names target nodes. */
   private static Optional<String> targetOf(String label) {
-    Collection<String> named =
+    Collection<String> targetLabels =
         Arrays.stream(AutomaticTargetNodes.values()).map(AutomaticTargetNodes::label).toList();
     for (int dash = label.indexOf('-'); dash >= 0; dash = label.indexOf('-', dash + 1)) {
-      String end = label.substring(dash + 1);
-      if (named.contains(end) || ExplicitTargetNodes.parse(end).isPresent()) {
-        return Optional.of(end);
+      String suffix = label.substring(dash + 1);
+      if (targetLabels.contains(suffix) || ExplicitTargetNodes.parse(suffix).isPresent()) {
+        return Optional.of(suffix);
       }
     }
     return Optional.empty();

@@ -4,31 +4,33 @@ import java.util.Collections;
 import java.util.List;
 
 /**
- * The {@linkplain FaultGroups groups} that a selection leaves out, as in {@code available,-kill}.
- * Stronger faults go with them, here also power losses.
+ * The {@linkplain FaultGroups groups} that a selection excludes, as in {@code available,-kill}.
+ * Stronger faults are excluded, too: power losses in this example.
  */
 public record ExcludedFaults(List<String> groups) {
-  private static final String MARK = "-";
+  private static final String EXCLUSION_PREFIX = "-";
 
   /**
+   * Extracts the exclusions from a list of names.
+   *
    * @param names as in {@code --faults}
    */
-  public static ExcludedFaults in(List<String> names) {
+  public static ExcludedFaults fromNames(List<String> names) {
     return new ExcludedFaults(
         names.stream()
-            .filter(name -> name.startsWith(MARK))
+            .filter(name -> name.startsWith(EXCLUSION_PREFIX))
             .map(name -> name.substring(1))
             .toList());
   }
 
-  /** The names that select faults. */
-  public static List<String> others(List<String> names) {
-    return names.stream().filter(name -> !name.startsWith(MARK)).toList();
+  /** The names that are not exclusions. */
+  public static List<String> withoutExclusions(List<String> names) {
+    return names.stream().filter(name -> !name.startsWith(EXCLUSION_PREFIX)).toList();
   }
 
   /** Adds an exclusion to a value of {@code --faults}. */
   public static String add(String faults, String group) {
-    return faults + "," + MARK + group;
+    return faults + "," + EXCLUSION_PREFIX + group;
   }
 
   public boolean contains(FaultType type) {
@@ -36,6 +38,8 @@ public record ExcludedFaults(List<String> groups) {
   }
 
   /**
+   * Returns the selected faults without the excluded groups.
+   *
    * @throws IllegalArgumentException if a group is unknown, or no fault is left
    */
   List<NamedFaults> removeFrom(List<NamedFaults> kinds, FaultSupport support) {

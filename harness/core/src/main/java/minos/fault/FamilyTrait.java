@@ -2,29 +2,32 @@ package minos.fault;
 
 /** What schedules, injectors and checks need to know of a {@link Fault.Family}. */
 public enum FamilyTrait {
-  /** A run cannot pass without it: partitions, and what a store has only if it is described. */
+  /**
+   * A run cannot pass without testing this family: partitions, and faults that a store has only if
+   * its description defines them.
+   */
   REQUIRED,
-  /** It changes the links between nodes, not the nodes. */
+  /** The faults change the links between nodes, not the nodes. */
   OF_LINKS,
-  /** It ends or pauses the processes of its nodes, and changes nothing else. */
+  /** The faults end or pause processes, and change nothing else. */
   OF_PROCESSES,
-  /** It can hit a node that already has such a fault. */
+  /** A fault can hit a node that already has a fault of this family. */
   ADDS_UP,
-  /** It means nothing for a single node. */
+  /** The faults make no sense for a single node. */
   NEEDS_PEERS,
-  /** It has named faults for a majority and for all nodes, too. */
+  /** The family also has named faults that hit a majority or all nodes. */
   HITS_MANY,
   /** No process is restarted, neither by the fault nor by its healing. */
   KEEPS_PROCESSES,
-  /** Its nodes are down until it is healed. */
+  /** The target nodes are down until the fault is healed. */
   TAKES_NODES_DOWN,
-  /** Healing may restart its nodes, which also ends a kill of them. */
+  /** Healing may restart the target nodes, which also undoes a kill of these nodes. */
   HEALED_BY_RESTART,
-  /** It changes only a process, so that it ends when the process is restarted. */
+  /** A fault changes only a process, so a restart ends it. */
   INSIDE_PROCESS,
   /**
-   * It changes one node after the other with programs of the user, so that it takes longer with
-   * more nodes.
+   * A fault runs the user's programs on one node after the other, so it takes longer with more
+   * nodes.
    */
   NODE_BY_NODE
 }

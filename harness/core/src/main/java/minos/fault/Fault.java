@@ -43,7 +43,7 @@ public sealed interface Fault {
   record Partition(FaultType type, PartitionShape scope) implements Fault {
     @Override
     public boolean affects(int nodes) {
-      return scope.cuts(nodes);
+      return scope.canPartition(nodes);
     }
   }
 
@@ -71,37 +71,37 @@ public sealed interface Fault {
   /**
    * A fault whose nodes, majority and leader are those of one role: {@code kill-leader@storage}.
    */
-  record InRole(Fault within, String name) implements Fault {
+  record InRole(Fault inner, String name) implements Fault {
     @Override
     public FaultType type() {
-      return within.type();
+      return inner.type();
     }
 
     @Override
     public FaultTarget scope() {
-      return within.scope();
+      return inner.scope();
     }
 
     @Override
     public boolean affects(int nodes) {
-      return within.affects(nodes);
+      return inner.affects(nodes);
     }
 
     @Override
     public boolean losesData() {
-      return within.losesData();
+      return inner.losesData();
     }
 
     @Override
     public String variant() {
-      return within.variant() + "@" + name;
+      return inner.variant() + "@" + name;
     }
   }
 
   /**
    * A fault whose target nodes and amounts are already chosen, as in a script.
    *
-   * @param original what it was before they were chosen
+   * @param original the fault before that choice
    */
   record Resolved(Fault original, FaultValue value) implements Fault {
     /** See {@link FaultValue#read}. */
@@ -111,7 +111,7 @@ public sealed interface Fault {
 
     /** All nodes that it names. */
     @Override
-    public Set<String> named() {
+    public Set<String> namedNodes() {
       return value.nodes();
     }
 
@@ -150,7 +150,7 @@ public sealed interface Fault {
         ANY,
         ALONE,
         Set.of(REQUIRED, OF_LINKS, ADDS_UP, NEEDS_PEERS, HITS_MANY, KEEPS_PROCESSES)),
-    // Disturbed links to a node that is down cannot be proven.
+    // A packet fault cannot be proven on links to a node that is down.
     PACKETS(
         "start-packets",
         "stop-packets",
@@ -182,23 +182,23 @@ public sealed interface Fault {
     /** The name of the operation that injects these faults; empty for the label of their type. */
     final String operation;
 
-    // The defaults of its types.
+    // The defaults for the types of this family.
     final RequiredState requiredState;
     final DenseUse denseUse;
 
-    private final String healing;
+    private final String healOperation;
 
     @SuppressWarnings("ImmutableEnumChecker") // an unmodifiable set
     private final Set<FamilyTrait> traits;
 
     Family(
         String operation,
-        String healing,
+        String healOperation,
         RequiredState requiredState,
         DenseUse denseUse,
         Set<FamilyTrait> traits) {
       this.operation = operation;
-      this.healing = healing;
+      this.healOperation = healOperation;
       this.requiredState = requiredState;
       this.denseUse = denseUse;
       this.traits = traits;
@@ -214,8 +214,8 @@ public sealed interface Fault {
     }
 
     /** The name of the operation in the history that heals these faults. */
-    public String healing() {
-      return healing;
+    public String healOperation() {
+      return healOperation;
     }
   }
 
@@ -236,7 +236,7 @@ public sealed interface Fault {
   /** Finds the built-in fault with this label. */
   static Optional<Fault> byLabel(String label) {
     return Arrays.stream(BuiltInFaultType.values())
-        .flatMap(type -> type.labelled(label).stream())
+        .flatMap(type -> type.findByLabel(label).stream())
         .findFirst();
   }
 
@@ -244,8 +244,8 @@ public sealed interface Fault {
    * Finds the fault with a label from the files of a run. Any label of a custom fault is accepted,
    * since the store that defines it may have changed.
    */
-  static Optional<Fault> recorded(String label) {
-    return byLabel(label).or(() -> CustomFaultType.recorded(label));
+  static Optional<Fault> fromRecordedLabel(String label) {
+    return byLabel(label).or(() -> CustomFaultType.fromRecordedLabel(label));
   }
 
   FaultType type();
@@ -266,7 +266,7 @@ public sealed interface Fault {
     return scope().label();
   }
 
-  /** How often it is drawn, relative to others; 0 if users must ask for it by name. */
+  /** How often this fault is drawn, relative to others; 0 if users must request it by name. */
   default int weight() {
     return type().weight(scope());
   }
@@ -282,9 +282,9 @@ public sealed interface Fault {
         : Optional.empty();
   }
 
-  /** The same fault for any node. */
+  /** The same fault, not confined to a role. */
   default Fault withoutRole() {
-    return unresolved() instanceof InRole confined ? confined.within() : unresolved();
+    return unresolved() instanceof InRole confined ? confined.inner() : unresolved();
   }
 
   /** Returns this fault without the nodes that were chosen for it. */
@@ -293,8 +293,8 @@ public sealed interface Fault {
   }
 
   /**
-   * The fault that this one is if no leader is known, so that its nodes are chosen at random:
-   * {@code kill-one} for {@code kill-leader}.
+   * The fallback if no leader is known, which chooses nodes at random: {@code kill-one} for {@code
+   * kill-leader}.
    */
   default Fault withoutLeader() {
     if (!needsLeader()) {
@@ -309,7 +309,7 @@ public sealed interface Fault {
                   : NamedPartitionShape.ONE);
       case OnNodes(FaultType type, TargetNodes nodes) ->
           new OnNodes(type, AutomaticTargetNodes.ONE);
-      case InRole(Fault within, String role) -> new InRole(within.withoutLeader(), role);
+      case InRole(Fault inner, String role) -> new InRole(inner.withoutLeader(), role);
       case BetweenRoles between -> between;
       case Resolved chosen -> chosen;
     };
@@ -321,8 +321,8 @@ public sealed interface Fault {
   }
 
   /** The capability that a system needs for this fault. */
-  default Capability needs() {
-    return type().needs();
+  default Capability requiredCapability() {
+    return type().requiredCapability();
   }
 
   /** The name of the fault in the form that users write: {@code partition-halves}. */
@@ -330,7 +330,7 @@ public sealed interface Fault {
     return type().label() + "-" + variant();
   }
 
-  /** The name of the operation in the history that injects this fault. */
+  /** The operation in the history that injects this fault. */
   default Invocation operation() {
     String prefix = family().label() + "-";
     String value = label().startsWith(prefix) ? label().substring(prefix.length()) : variant();
@@ -338,20 +338,20 @@ public sealed interface Fault {
   }
 
   /**
-   * Whether a majority of the nodes of each role is not affected: they run, are fully connected,
-   * and have no one-way link to any other node. False if it only slows them.
+   * Whether a majority of the nodes of each role is unaffected: they run, are fully connected, and
+   * have no one-way link to any other node. False for a fault that only slows nodes down.
    *
-   * @param value which nodes it hit
+   * @param value the nodes that the fault hit
    */
   default boolean leavesMajority(FaultValue value, Roles roles) {
     return switch (family()) {
       // Minos does not know which roles must reach one another.
       case PARTITION ->
           type().isBetweenNodes()
-              && roles.hit().size() == 1
+              && roles.faultTargets().size() == 1
               && value.grudge().leavesMajority(roles.main().nodes());
       case KILL, PAUSE ->
-          roles.hit().stream()
+          roles.faultTargets().stream()
               .allMatch(role ->
                   2 * role.nodes().stream().filter(value.nodes()::contains).count()
                       < role.nodes().size());
@@ -360,7 +360,7 @@ public sealed interface Fault {
   }
 
   /** The nodes that the fault names; none if they are yet to be chosen. */
-  default Set<String> named() {
+  default Set<String> namedNodes() {
     return scope() instanceof ExplicitTargetNodes(List<String> nodes)
         ? Set.copyOf(nodes)
         : Set.of();

@@ -16,85 +16,88 @@ import minos.fault.target.TargetChooser.RequiredState;
 import minos.generate.Seed;
 
 /**
- * Declares how a {@link FaultType} is injected, selected, scheduled and trusted. It begins with
- * what is usual in its family, and is changed only while the type is declared. {@link FaultType}
- * explains the fields.
+ * Declares how a {@link FaultType} is injected, selected, scheduled and trusted. A definition
+ * starts with the defaults of its family, and is mutated only while the type is declared. {@link
+ * FaultType} explains the fields.
  */
 public final class FaultDefinition {
-  private static final Set<String> FEW = Set.of("one", "minority", "leader", "follower");
+  private static final Set<String> MINORITY_TARGETS =
+      Set.of("one", "minority", "leader", "follower");
 
   final Family family;
-  final Capability needs;
+  final Capability requiredCapability;
   final String summary;
-  Optional<Capability> alsoNeeds = Optional.empty();
+  Optional<Capability> extraCapability = Optional.empty();
   Optional<String> operation;
   RequiredState requiredState;
-  Predicate<String> targets;
+  Predicate<String> targetFilter;
   NodeAction action = node -> {};
   Optional<Function<Seed, NodeChange>> change = Optional.empty();
-  Optional<Trouble> trouble = Optional.empty();
-  ToLongFunction<Seed> troubleAmount =
-      seed -> trouble.map(it -> seed.between(it.least(), it.most())).orElseThrow();
+  Optional<Trouble> packetFault = Optional.empty();
+  ToLongFunction<Seed> packetFaultAmount =
+      seed -> packetFault.map(it -> seed.between(it.least(), it.most())).orElseThrow();
   Optional<Manner> manner = Optional.empty();
   boolean losesData;
-  boolean isSurvived;
+  boolean isSurvivable;
   boolean isSelectedWithFamily = true;
   DenseUse denseUse;
   int denseWeight = 1;
   Set<BugClass> provokes = Set.of();
 
-  private FaultDefinition(Family family, Capability needs, String summary) {
+  private FaultDefinition(Family family, Capability requiredCapability, String summary) {
     this.family = family;
-    this.needs = needs;
+    this.requiredCapability = requiredCapability;
     this.summary = summary;
     this.operation = Optional.of(family.operation).filter(name -> !name.isEmpty());
     this.requiredState = family.requiredState;
     this.denseUse = family.denseUse;
-    this.targets = target -> family.has(FamilyTrait.HITS_MANY) || FEW.contains(target);
+    this.targetFilter =
+        target -> family.has(FamilyTrait.HITS_MANY) || MINORITY_TARGETS.contains(target);
   }
 
-  static FaultDefinition define(Family family, Capability needs, String summary) {
-    return new FaultDefinition(family, needs, summary);
+  static FaultDefinition define(Family family, Capability requiredCapability, String summary) {
+    return new FaultDefinition(family, requiredCapability, summary);
   }
 
   /** A partition between nodes. */
-  static FaultDefinition partition(Manner manner, Capability needs, String summary) {
-    FaultDefinition partition = define(Family.PARTITION, needs, summary);
+  static FaultDefinition partition(Manner manner, Capability requiredCapability, String summary) {
+    FaultDefinition partition = define(Family.PARTITION, requiredCapability, summary);
     partition.manner = Optional.of(manner);
     return partition.dense(DenseUse.SEPARATE).provokes(BugClass.PARTITIONS);
   }
 
-  static FaultDefinition packets(Trouble trouble) {
-    return packets(trouble, trouble.summary());
+  static FaultDefinition packets(Trouble packetFault) {
+    return packets(packetFault, packetFault.summary());
   }
 
-  static FaultDefinition packets(Trouble trouble, String summary) {
-    FaultDefinition packets = define(Family.PACKETS, trouble.needs(), summary);
-    packets.trouble = Optional.of(trouble);
+  static FaultDefinition packets(Trouble packetFault, String summary) {
+    FaultDefinition packets = define(Family.PACKETS, packetFault.needs(), summary);
+    packets.packetFault = Optional.of(packetFault);
     return packets;
   }
 
-  static FaultDefinition kill(NodeAction action, Capability needs, String summary) {
-    return define(Family.KILL, needs, summary).does(action);
+  static FaultDefinition kill(NodeAction action, Capability requiredCapability, String summary) {
+    return define(Family.KILL, requiredCapability, summary).withAction(action);
   }
 
   static FaultDefinition crash(CrashPoint point, String when) {
     return define(Family.CRASH, Capability.CRASH_POINT, "crashes " + when)
-        .changes(seed -> new NodeChange.Crash(point));
+        .withChange(seed -> new NodeChange.Crash(point));
   }
 
   static FaultDefinition atCall(CallPoint.Then then, String summary) {
     FaultDefinition atCall = define(Family.CRASH, Capability.SYSTEM_CALLS, summary);
-    atCall.operation = Optional.empty(); // the label tells the three apart
+    atCall.operation = Optional.empty(); // the label distinguishes the three types
     return atCall
-        .changes(seed -> NodeChanges.atCall(then, seed))
-        .survived()
+        .withChange(seed -> NodeChanges.atCall(then, seed))
+        .survivable()
         .dense(DenseUse.AT_CALL)
         .provokes(BugClass.NARROW_WINDOWS);
   }
 
-  static FaultDefinition wipe(NodeChange change, Capability needs, String summary) {
-    FaultDefinition wipe = define(Family.WIPE, needs, summary).changes(seed -> change);
+  static FaultDefinition wipe(NodeChange change, Capability requiredCapability, String summary) {
+    FaultDefinition wipe =
+        define(Family.WIPE, requiredCapability, summary).withChange(seed -> change);
     wipe.losesData = true;
     return wipe.provokes(BugClass.LOST_DISKS);
   }
@@ -105,20 +108,20 @@ public final class FaultDefinition {
     damage.losesData = true;
     damage.requiredState = RequiredState.ANY;
     return damage
-        .changes(seed -> new NodeChange.Corruption(corruption, seed.state()))
+        .withChange(seed -> new NodeChange.Corruption(corruption, seed.state()))
         .alsoNeeds(isLog ? Capability.LOG_FILES : Capability.SNAPSHOT_FILES)
         .dense(DenseUse.DAMAGE)
         .provokes(isLog ? BugClass.DAMAGED_LOGS : BugClass.DAMAGED_SNAPSHOTS);
   }
 
-  static FaultDefinition members(NodeChange change, Capability needs, String summary) {
-    return define(Family.MEMBERS, needs, summary)
-        .changes(seed -> change)
+  static FaultDefinition members(NodeChange change, Capability requiredCapability, String summary) {
+    return define(Family.MEMBERS, requiredCapability, summary)
+        .withChange(seed -> change)
         .provokes(BugClass.MEMBERSHIP);
   }
 
   FaultDefinition alsoNeeds(Capability more) {
-    alsoNeeds = Optional.of(more);
+    extraCapability = Optional.of(more);
     return this;
   }
 
@@ -127,37 +130,37 @@ public final class FaultDefinition {
     return this;
   }
 
-  FaultDefinition does(NodeAction onProcess) {
+  FaultDefinition withAction(NodeAction onProcess) {
     action = onProcess;
     return this;
   }
 
-  FaultDefinition changes(Function<Seed, NodeChange> draw) {
+  FaultDefinition withChange(Function<Seed, NodeChange> draw) {
     change = Optional.of(draw);
     return this;
   }
 
-  FaultDefinition troubleAmount(ToLongFunction<Seed> draw) {
-    troubleAmount = draw;
+  FaultDefinition packetFaultAmount(ToLongFunction<Seed> draw) {
+    packetFaultAmount = draw;
     return this;
   }
 
-  FaultDefinition hitsFew() {
-    targets = FEW::contains;
+  FaultDefinition hitsMinorityOnly() {
+    targetFilter = MINORITY_TARGETS::contains;
     return this;
   }
 
   FaultDefinition hitsOne() {
-    targets = "one"::equals;
+    targetFilter = "one"::equals;
     return this;
   }
 
-  FaultDefinition survived() {
-    isSurvived = true;
+  FaultDefinition survivable() {
+    isSurvivable = true;
     return this;
   }
 
-  FaultDefinition notWithFamily() {
+  FaultDefinition notSelectedWithFamily() {
     isSelectedWithFamily = false;
     return this;
   }

@@ -3,14 +3,14 @@ package minos.fault;
 import java.util.Optional;
 
 /**
- * What kept a fault that happened from testing the store.
+ * Why an injected fault may not have tested the store.
  *
- * @param missedLeader whether it was aimed by the leader's position, but hit random nodes
- * @param missed why it could not do its harm; empty if it was effective
- * @param unobserved why clients could not have seen its harm; empty if they could
+ * @param missedLeader whether the fault's target depended on the leader, but it hit random nodes
+ * @param ineffectiveReason why the fault could do no harm; empty if it was effective
+ * @param unobservedReason why clients could not have seen its effect; empty if they could
  */
 public record FaultExposure(
-    boolean missedLeader, Optional<String> missed, Optional<String> unobserved) {
+    boolean missedLeader, Optional<String> ineffectiveReason, Optional<String> unobservedReason) {
   /** The exposure of a fault that was effective and observed. */
   public static final FaultExposure FULL =
       new FaultExposure(false, Optional.empty(), Optional.empty());
@@ -19,7 +19,7 @@ public record FaultExposure(
     return new FaultExposure(true, Optional.of(why), Optional.empty());
   }
 
-  public static FaultExposure harmless(String why) {
+  public static FaultExposure ineffective(String why) {
     return new FaultExposure(false, Optional.of(why), Optional.empty());
   }
 }

@@ -5,8 +5,8 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * Groups the types of faults that show the same bugs. Most families are a group, and so is each
- * fault of a description. The names are a part of fingerprints, so they never change.
+ * Groups the types of faults that reveal the same bugs. Most families are a group, and so is each
+ * custom fault. The names are part of fingerprints, so they must never change.
  */
 public final class FaultGroups {
   public static final String KILL = BuiltInFaultType.KILL.label();
@@ -49,17 +49,20 @@ public final class FaultGroups {
     return faults.map(fault -> of(fault.type())).distinct().sorted().toList();
   }
 
-  /** A group, and the one whose bugs it shows, too. */
+  /** Returns a group, and the weaker group whose bugs it also reveals, if any. */
   public static List<String> withWeaker(String group) {
-    // To its peers, a paused node is one that the network has cut off.
+    // To its peers, a paused node looks like a partitioned node.
     if (group.equals(Fault.Family.PAUSE.label())) {
       return List.of(group, NETWORK);
     }
     return STRONGER_THAN_KILL.contains(group) ? List.of(group, KILL) : List.of(group);
   }
 
-  /** {@code kill} and the faults of a description name themselves; {@code disk} needs a noun. */
-  public static String inWords(String group) {
+  /**
+   * The name of a group in sentences: {@code kill} and custom faults stay as they are, {@code disk}
+   * becomes {@code disk faults}.
+   */
+  public static String displayName(String group) {
     return Set.of(NETWORK, "clock", "disk", "members", "resources").contains(group)
         ? group + " faults"
         : group;

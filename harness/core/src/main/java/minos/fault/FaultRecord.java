@@ -19,15 +19,14 @@ import org.jspecify.annotations.Nullable;
 /**
  * What happened to one fault, for faults.json. All times are nanoseconds since the run began.
  *
- * @param value the nodes that it hit, empty if there were none, or each node with what was done to
- *     it
- * @param errors errors of injecting and healing it
- * @param exposure whether it hit what it was aimed at, and whether clients could have noticed
+ * @param value the nodes that the fault hit (possibly none), or each node with its change
+ * @param errors errors during injection and healing
+ * @param exposure whether the fault hit its intended target, and whether clients could have noticed
  */
 public record FaultRecord(
     Fault fault,
     @Nullable FaultValue value,
-    long askedNanos,
+    long requestedNanos,
     Proof injection,
     Proof healing,
     List<String> errors,
@@ -38,7 +37,7 @@ public record FaultRecord(
    * Proof that a fault took effect, or that it was healed.
    *
    * @param nanos when it was proven; null if it never was
-   * @param trigger the event that an injection has followed; empty if it went by the clock
+   * @param trigger the event that triggered the injection; empty if it was scheduled by time
    */
   public record Proof(@Nullable Long nanos, List<String> evidence, Optional<FaultTrigger> trigger) {
     public static final Proof NONE = new Proof(null, List.of());
@@ -53,20 +52,20 @@ public record FaultRecord(
     }
 
     /** A copy with another time and other evidence. */
-    public Proof with(@Nullable Long at, List<String> seen) {
-      return new Proof(at, seen, trigger);
+    public Proof with(@Nullable Long newNanos, List<String> newEvidence) {
+      return new Proof(newNanos, newEvidence, trigger);
     }
   }
 
   /**
    * How the store served clients during a fault, and whether it had to.
    *
-   * @param operations client operations that overlapped the fault; 0 until it is healed
-   * @param ok client operations that succeeded while it was active; 0 until it is healed
-   * @param leavesMajority whether it left an undisturbed majority of a store that had already
-   *     served clients
-   * @param afterTakeover client operations that began when the store should have had a new leader,
-   *     and in time to end during the fault; 0 until the run has ended, and not stored
+   * @param operations client operations that overlapped the fault; 0 until the fault is healed
+   * @param ok client operations that succeeded while the fault was active; 0 until it is healed
+   * @param leavesMajority whether the store had already served clients, and the fault left a
+   *     majority undisturbed
+   * @param afterTakeover client operations that began after the store should have had a new leader,
+   *     and early enough to end during the fault; 0 until the run has ended, and not stored
    */
   public record Service(long operations, long ok, boolean leavesMajority, long afterTakeover) {
     public static final Service NONE = new Service(0, 0, false);
@@ -86,54 +85,58 @@ public record FaultRecord(
 
   /** The name of what really happened: {@code kill-one} if {@code kill-leader} found no leader. */
   public String label() {
-    // Only one minority may lose data in a run, so a node of it takes the place of another.
+    // Only one minority may lose data in a run, so one of its nodes may have replaced the requested
+    // node.
     if (fault.losesData() && fault.scope() instanceof ExplicitTargetNodes && !nodes().isEmpty()) {
       return Fault.on(fault.type(), nodes().stream().sorted().toList()).label();
     }
     return (exposure.missedLeader() ? fault.withoutLeader() : fault).label();
   }
 
-  /** Its value as the history and faults.json hold it. */
+  /** The value in the form in which the history and faults.json store it. */
   public @Nullable Object storedValue() {
     return value == null ? null : value.stored();
   }
 
-  /** Whether it hit what it was aimed at: the leader, or a disk that the server wrote to. */
+  /** Whether the fault hit its intended target: the leader, or a disk that the server wrote to. */
   public boolean effective() {
-    return proven() && exposure.missed().isEmpty();
+    return proven() && exposure.ineffectiveReason().isEmpty();
   }
 
-  /** Whether clients could have seen its harm. */
+  /** Whether clients could have seen the effect of the fault. */
   public boolean observed() {
-    return proven() && exposure.unobserved().isEmpty();
+    return proven() && exposure.unobservedReason().isEmpty();
   }
 
   /**
-   * Whether it has cut the power of all nodes that faults may hit. Replicas hide a smaller loss.
+   * Whether the fault cut the power of all nodes that faults may hit. Replication hides a power
+   * loss of fewer nodes.
    */
   public boolean isBlackout(Roles roles) {
-    return fault.type().losesPower() && nodes().containsAll(roles.nodes(NodeRole::isHit));
+    return fault.type().losesPower() && nodes().containsAll(roles.nodes(NodeRole::isFaultTarget));
   }
 
-  /** A copy of a fault whose harm clients could not have seen. */
-  public FaultRecord unobserved(String why) {
+  /** A copy that records why clients could not have seen the fault's effect. */
+  public FaultRecord asUnobserved(String why) {
     FaultExposure unseen =
-        new FaultExposure(exposure.missedLeader(), exposure.missed(), Optional.of(why));
-    return new FaultRecord(fault, value, askedNanos, injection, healing, errors, service, unseen);
+        new FaultExposure(exposure.missedLeader(), exposure.ineffectiveReason(), Optional.of(why));
+    return new FaultRecord(
+        fault, value, requestedNanos, injection, healing, errors, service, unseen);
   }
 
   /** A copy with {@link Service#afterTakeover}. */
   public FaultRecord withOperationsAfterTakeover(long count) {
     Service counted =
         new Service(service.operations(), service.ok(), service.leavesMajority(), count);
-    return new FaultRecord(fault, value, askedNanos, injection, healing, errors, counted, exposure);
+    return new FaultRecord(
+        fault, value, requestedNanos, injection, healing, errors, counted, exposure);
   }
 
   /** A copy of a fault that turned out not to have taken effect. */
-  public FaultRecord disproven(String why) {
+  public FaultRecord asDisproven(String why) {
     List<String> all = Stream.concat(errors.stream(), Stream.of(why)).toList();
     return new FaultRecord(
-        fault, value, askedNanos, injection.withdrawn(), healing, all, service, exposure);
+        fault, value, requestedNanos, injection.withdrawn(), healing, all, service, exposure);
   }
 
   /**
@@ -174,8 +177,8 @@ public record FaultRecord(
     return !hitNobody() && appliedNanos() != null && !injection.evidence().isEmpty();
   }
 
-  /** How long the fault was active; 0 if its begin or its end is not proven. */
-  public long inForceNanos() {
+  /** How long the fault was active; 0 if its injection or its healing is not proven. */
+  public long activeNanos() {
     return appliedNanos() == null || healedNanos() == null ? 0 : healedNanos() - appliedNanos();
   }
 
@@ -183,7 +186,7 @@ public record FaultRecord(
   public boolean overlaps(FaultRecord other) {
     long end = healedNanos() == null ? Long.MAX_VALUE : healedNanos();
     long endOfOther = other.healedNanos() == null ? Long.MAX_VALUE : other.healedNanos();
-    return askedNanos < endOfOther && other.askedNanos < end;
+    return requestedNanos < endOfOther && other.requestedNanos < end;
   }
 
   public boolean healed() {

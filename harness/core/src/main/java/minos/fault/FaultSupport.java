@@ -28,21 +28,21 @@ import minos.text.ClosestMatch;
  *
  * @param nodes number of nodes
  * @param lacks capabilities that its system lacks, each with the reason
- * @param custom names of the faults that its system defines itself
- * @param unpromised the families under which its system promises nothing
- * @param roles tells what the roles of the system lack besides
+ * @param customFaults names of the faults that its system defines itself
+ * @param unpromisedFamilies the families under which its system promises nothing
+ * @param variants tells what the roles of the system lack besides
  * @param survivesEmptyDisk see {@link minos.cluster.StoreProfile}
  */
 public record FaultSupport(
     int nodes,
     Map<Capability, String> lacks,
-    Collection<String> custom,
-    Set<Fault.Family> unpromised,
-    StoreVariants roles,
+    Collection<String> customFaults,
+    Set<Fault.Family> unpromisedFamilies,
+    StoreVariants variants,
     boolean survivesEmptyDisk) {
 
-  public FaultSupport(int nodes, Map<Capability, String> lacks, Collection<String> custom) {
-    this(nodes, lacks, custom, Set.of(), new StoreVariants() {}, false);
+  public FaultSupport(int nodes, Map<Capability, String> lacks, Collection<String> customFaults) {
+    this(nodes, lacks, customFaults, Set.of(), new StoreVariants() {}, false);
   }
 
   public FaultSupport(int nodes, Map<Capability, String> lacks) {
@@ -72,7 +72,8 @@ public record FaultSupport(
   public FaultSupport without(Map<Capability, String> more) {
     Map<Capability, String> all = new HashMap<>(lacks);
     all.putAll(more);
-    return new FaultSupport(nodes, all, custom, unpromised, roles, survivesEmptyDisk);
+    return new FaultSupport(
+        nodes, all, customFaults, unpromisedFamilies, variants, survivesEmptyDisk);
   }
 
   /**
@@ -84,51 +85,54 @@ public record FaultSupport(
       return survivesEmptyDisk;
     }
     boolean isUnpromisedDiskError =
-        type == BuiltInFaultType.ERROR_AT_CALL && unpromised.contains(Fault.Family.DISK);
-    return type.isSurvived() && !unpromised.contains(type.family()) && !isUnpromisedDiskError;
+        type == BuiltInFaultType.ERROR_AT_CALL && unpromisedFamilies.contains(Fault.Family.DISK);
+    return type.isSurvivable()
+        && !unpromisedFamilies.contains(type.family())
+        && !isUnpromisedDiskError;
   }
 
   /** All types of faults for this system, including those that it does not support. */
   List<FaultType> types() {
     return Stream.concat(
-            Arrays.stream(BuiltInFaultType.values()), CustomFaultType.named(custom).stream())
+            Arrays.stream(BuiltInFaultType.values()), CustomFaultType.named(customFaults).stream())
         .toList();
   }
 
-  /** The faults that a fault without a role stands for: one in each role that can have it. */
+  /** Expands a fault without a role into one fault for each role to which it applies. */
   Stream<Fault> inEachRole(Fault fault) {
-    if (!roles.roles().areNamed()
+    if (!variants.roles().areNamed()
         || !(fault instanceof Fault.Partition || fault instanceof Fault.OnNodes)
         || fault.scope() instanceof ExplicitTargetNodes) {
       return Stream.of(fault);
     }
     Stream<Fault> confined =
-        roles.roles().hit().stream()
+        variants.roles().faultTargets().stream()
             .filter(role -> role.hasLeader() || !fault.needsLeader())
             .map(role -> new Fault.InRole(fault, role.name()));
-    boolean isOfAll =
+    boolean killsAllRoles =
         fault.scope() == AutomaticTargetNodes.ALL
             && fault.family() == Fault.Family.KILL
-            && roles.roles().hit().size() > 1;
-    return isOfAll ? Stream.concat(Stream.of(fault), confined) : confined;
+            && variants.roles().faultTargets().size() > 1;
+    return killsAllRoles ? Stream.concat(Stream.of(fault), confined) : confined;
   }
 
   /** The partitions of a type between any two roles. */
   Stream<Fault> betweenRoles(FaultType type) {
-    List<NodeRole> hit = type.isBetweenNodes() ? roles.roles().hit() : List.of();
-    return hit.stream()
+    List<NodeRole> targetRoles =
+        type.isBetweenNodes() ? variants.roles().faultTargets() : List.of();
+    return targetRoles.stream()
         .flatMap(one ->
-            hit.stream()
-                .skip(hit.indexOf(one) + 1L)
+            targetRoles.stream()
+                .skip(targetRoles.indexOf(one) + 1L)
                 .map(
                     other -> new Fault.BetweenRoles(type, new RolePair(one.name(), other.name()))));
   }
 
   /** The number of nodes that a fault chooses from. */
-  int nodesOf(Fault fault) {
+  int candidateCount(Fault fault) {
     return fault
         .role()
-        .flatMap(roles.roles()::named)
+        .flatMap(variants.roles()::named)
         .map(role -> role.nodes().size())
         .orElse(nodes);
   }
@@ -138,71 +142,77 @@ public record FaultSupport(
         fault.role().isPresent()
             && fault.scope() instanceof PartitionShape shape
             && RolePartitions.isolatesOne(shape)
-            && roles.roles().nodes(NodeRole::isHit).size() > 1;
-    return (fault.affects(nodesOf(fault)) || isolatesOne) && whyUnsupported(fault).isEmpty();
+            && variants.roles().nodes(NodeRole::isFaultTarget).size() > 1;
+    return (fault.affects(candidateCount(fault)) || isolatesOne) && whyUnsupported(fault).isEmpty();
   }
 
   /** Why the system does not support this fault; empty if it does. */
   Optional<String> whyUnsupported(Fault fault) {
-    return lacking(fault.type(), lacks)
-        .or(() -> fault.role().flatMap(role -> whyNotIn(role, fault)))
-        .or(() -> namedRoles(fault).flatMap(role -> whySpared(role).stream()).findFirst());
+    return whyUnavailable(fault.type(), lacks)
+        .or(() -> fault.role().flatMap(role -> whyUnsupportedInRole(role, fault)))
+        .or(() -> namedRoles(fault).flatMap(role -> whyNotTargeted(role).stream()).findFirst());
   }
 
-  /** Why the system cannot have any fault of this type; empty if it can. */
-  public Optional<String> lacking(FaultType type) {
-    return lacking(type, lacks);
+  /** Why the system supports no fault of this type; empty if it has the capabilities. */
+  public Optional<String> whyUnavailable(FaultType type) {
+    return whyUnavailable(type, lacks);
   }
 
   /** Whether there are enough nodes for a fault of this type. */
-  public boolean canHit(FaultType type) {
-    int inOneRole =
-        roles.roles().hit().stream().mapToInt(role -> role.nodes().size()).max().orElse(nodes);
-    boolean isWithinRole = roles.roles().hit().size() > 1 && !type.isBetweenNodes();
+  public boolean hasEnoughNodes(FaultType type) {
+    int largestRoleSize =
+        variants.roles().faultTargets().stream()
+            .mapToInt(role -> role.nodes().size())
+            .max()
+            .orElse(nodes);
+    boolean isWithinRole = variants.roles().faultTargets().size() > 1 && !type.isBetweenNodes();
     return type.faults().stream()
-        .anyMatch(fault -> fault.affects(isWithinRole ? inOneRole : nodes));
+        .anyMatch(fault -> fault.affects(isWithinRole ? largestRoleSize : nodes));
   }
 
-  private static Optional<String> lacking(FaultType type, Map<Capability, String> lacks) {
-    return Optional.ofNullable(lacks.get(type.needs())).or(() -> type.alsoNeeds().map(lacks::get));
+  private static Optional<String> whyUnavailable(FaultType type, Map<Capability, String> lacks) {
+    return Optional.ofNullable(lacks.get(type.requiredCapability()))
+        .or(() -> type.extraCapability().map(lacks::get));
   }
 
-  private Optional<String> whyNotIn(String role, Fault fault) {
-    if (roles.roles().named(role).isEmpty()) {
+  private Optional<String> whyUnsupportedInRole(String role, Fault fault) {
+    if (variants.roles().named(role).isEmpty()) {
       return Optional.empty();
     }
     if (fault.type() instanceof CustomFaultType
-        && !roles.customFaultsOfRole(role).contains(fault.type().label())) {
+        && !variants.customFaultsOfRole(role).contains(fault.type().label())) {
       return Optional.of("the role " + role + " does not define it");
     }
-    return fault.needsLeader() && !roles.roles().named(role).orElseThrow().hasLeader()
+    return fault.needsLeader() && !variants.roles().named(role).orElseThrow().hasLeader()
         ? Optional.of("the role " + role + " has no 'leads'")
-        : lacking(fault.type(), roles.lacksInRole(role));
+        : whyUnavailable(fault.type(), variants.lacksInRole(role));
   }
 
   private Stream<String> namedRoles(Fault fault) {
     return switch (fault.scope()) {
       case RolePair(String one, String other) -> Stream.of(one, other);
       case ExplicitTargetNodes(List<String> named) ->
-          roles.roles().all().stream()
+          variants.roles().all().stream()
               .filter(role -> !Collections.disjoint(role.nodes(), named))
               .map(NodeRole::name);
       case FaultTarget any -> fault.role().stream();
     };
   }
 
-  private Optional<String> whySpared(String name) {
-    Optional<NodeRole> role = roles.roles().named(name);
+  private Optional<String> whyNotTargeted(String name) {
+    Optional<NodeRole> role = variants.roles().named(name);
     if (role.isEmpty()) {
       return Optional.of(
-          roles.roles().areNamed()
-              ? ClosestMatch.unknownMessage("role", name, roles.roles().counts().keySet())
+          variants.roles().areNamed()
+              ? ClosestMatch.unknownMessage("role", name, variants.roles().counts().keySet())
               : "the store has no roles");
     }
     if (role.get().use() == NodeRole.Use.SPARE) {
       return Optional.of(
           "faults hit the nodes of " + name + " only as those of the role that they have joined");
     }
-    return role.get().isHit() ? Optional.empty() : Optional.of("faults never hit the role " + name);
+    return role.get().isFaultTarget()
+        ? Optional.empty()
+        : Optional.of("faults never hit the role " + name);
   }
 }

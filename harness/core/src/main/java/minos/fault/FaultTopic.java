@@ -7,13 +7,12 @@ import minos.untested.NotTested.Importance;
  * Types of faults that provoke the same bugs, as users think of them. A run has tested a topic if
  * one of its types was effective and observed.
  *
- * @param types the first one is the usual one
- * @param toEnable what a described store usually needs for it
+ * @param types the fault types, the most typical first
+ * @param remedy what a described store usually needs to support these faults
  */
-public record FaultTopic(
-    String name, Importance importance, String toEnable, List<FaultType> types) {
+public record FaultTopic(String name, Importance importance, String remedy, List<FaultType> types) {
 
-  /** A fault that the description defines. */
+  /** The topic of a custom fault. */
   public static FaultTopic custom(FaultType type) {
     return new FaultTopic(
         "the fault " + type.label(),
@@ -26,7 +25,7 @@ public record FaultTopic(
     return types.getFirst().family();
   }
 
-  public boolean has(Fault fault) {
+  public boolean includes(Fault fault) {
     return types.contains(fault.type());
   }
 }

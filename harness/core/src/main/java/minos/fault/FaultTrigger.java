@@ -3,8 +3,8 @@ package minos.fault;
 import minos.cluster.StoreEvent;
 
 /**
- * The event that a fault has followed.
+ * The event that triggered a fault.
  *
- * @param waitedNanos how long the fault had waited for it
+ * @param waitedNanos how long the fault waited for the event
  */
 public record FaultTrigger(StoreEvent.Kind event, long waitedNanos) {}

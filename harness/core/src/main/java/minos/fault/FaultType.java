@@ -32,13 +32,13 @@ public sealed interface FaultType permits BuiltInFaultType, CustomFaultType {
   String label();
 
   /** The capability that a system needs for this type. */
-  default Capability needs() {
-    return definition().needs;
+  default Capability requiredCapability() {
+    return definition().requiredCapability;
   }
 
-  /** What it needs besides {@link #needs}. */
-  default Optional<Capability> alsoNeeds() {
-    return definition().alsoNeeds;
+  /** The capability that this type needs in addition to {@link #requiredCapability}. */
+  default Optional<Capability> extraCapability() {
+    return definition().extraCapability;
   }
 
   /** A description for lists and help, without the targets. */
@@ -57,8 +57,8 @@ public sealed interface FaultType permits BuiltInFaultType, CustomFaultType {
   }
 
   /** What this type does to packets; empty if it has another effect. */
-  default Optional<Trouble> trouble() {
-    return definition().trouble;
+  default Optional<Trouble> packetFault() {
+    return definition().packetFault;
   }
 
   /**
@@ -69,11 +69,11 @@ public sealed interface FaultType permits BuiltInFaultType, CustomFaultType {
   }
 
   /**
-   * Whether {@link NamedFaults#AVAILABLE} selects it where a store can have it; not if a correct
-   * store may stay down or lose data afterwards.
+   * Whether {@link NamedFaults#AVAILABLE} selects this type where it is supported; false if a
+   * correct store may stay down or lose data afterwards.
    */
-  default boolean isSurvived() {
-    return definition().isSurvived;
+  default boolean isSurvivable() {
+    return definition().isSurvivable;
   }
 
   default DenseUse denseUse() {
@@ -85,9 +85,9 @@ public sealed interface FaultType permits BuiltInFaultType, CustomFaultType {
     return definition().denseWeight;
   }
 
-  /** Draws how much packets are disturbed, in the unit of {@link #trouble()}. */
-  default long drawTrouble(Seed seed) {
-    return definition().troubleAmount.applyAsLong(seed);
+  /** Draws how much packets are disturbed, in the unit of {@link #packetFault()}. */
+  default long drawPacketFaultAmount(Seed seed) {
+    return definition().packetFaultAmount.applyAsLong(seed);
   }
 
   /** What this type does to the process of a node; does nothing if the process keeps running. */
@@ -128,7 +128,9 @@ public sealed interface FaultType permits BuiltInFaultType, CustomFaultType {
    * has names only for faults of few nodes.
    */
   default List<Fault> faults() {
-    return named().filter(fault -> definition().targets.test(fault.variant())).toList();
+    return namedVariants()
+        .filter(fault -> definition().targetFilter.test(fault.variant()))
+        .toList();
   }
 
   /**
@@ -142,31 +144,31 @@ public sealed interface FaultType permits BuiltInFaultType, CustomFaultType {
     }
     String[] parts = variant.split("@", 2);
     if (parts.length == 2) {
-      return named()
+      return namedVariants()
           .filter(fault -> fault.variant().equals(parts[0]))
           .findFirst()
           .map(fault -> new Fault.InRole(fault, parts[1]));
     }
     return Stream.concat(
-            named().filter(fault -> fault.variant().equals(variant)),
-            ExplicitTargetNodes.parse(variant).stream().map(this::listed))
+            namedVariants().filter(fault -> fault.variant().equals(variant)),
+            ExplicitTargetNodes.parse(variant).stream().map(this::onListedNodes))
         .findFirst();
   }
 
   /** Finds the fault with this label; empty if it is of another type. */
-  default Optional<Fault> labelled(String label) {
+  default Optional<Fault> findByLabel(String label) {
     String prefix = label() + "-";
     return label.startsWith(prefix) ? variant(label.substring(prefix.length())) : Optional.empty();
   }
 
-  private Stream<Fault> named() {
+  private Stream<Fault> namedVariants() {
     return isBetweenNodes()
         ? Arrays.stream(NamedPartitionShape.values()).map(shape -> new Fault.Partition(this, shape))
         : Arrays.stream(AutomaticTargetNodes.values())
             .map(target -> new Fault.OnNodes(this, target));
   }
 
-  private Fault listed(ExplicitTargetNodes nodes) {
+  private Fault onListedNodes(ExplicitTargetNodes nodes) {
     return isBetweenNodes() ? new Fault.Partition(this, nodes) : new Fault.OnNodes(this, nodes);
   }
 

@@ -3,14 +3,14 @@ package minos.fault;
 import java.util.Objects;
 import java.util.stream.Stream;
 
-/** Thrown if a selected fault exists, but the system cannot have it in its world. */
+/** Thrown if a selected fault exists, but the system does not support it in the chosen world. */
 public final class FaultUnavailableException extends IllegalArgumentException {
   public FaultUnavailableException(String fault, String reason) {
     super("fault " + fault + " is not available here: " + reason);
   }
 
-  /** Whether this is why something failed. */
-  public static boolean caused(Throwable failure) {
+  /** Whether a failure or any of its causes is of this type. */
+  public static boolean isCauseOf(Throwable failure) {
     return Stream.iterate(failure, Objects::nonNull, Throwable::getCause)
         .anyMatch(FaultUnavailableException.class::isInstance);
   }

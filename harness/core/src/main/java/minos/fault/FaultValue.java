@@ -18,28 +18,30 @@ public sealed interface FaultValue {
   /** All nodes that it names. */
   Set<String> nodes();
 
-  /** Lists, maps, texts and numbers, as they are stored. */
+  /** The stored form, made of lists, maps, strings and numbers. */
   Object stored();
 
   /** A copy with other names for its nodes; a node without a new name is left out. */
-  default FaultValue renamed(Function<String, Optional<String>> name) {
-    Function<Collection<String>, List<String>> all =
-        names -> names.stream().flatMap(old -> name.apply(old).stream()).toList();
+  default FaultValue renamed(Function<String, Optional<String>> newName) {
+    Function<Collection<String>, List<String>> renameAll =
+        names -> names.stream().flatMap(old -> newName.apply(old).stream()).toList();
     return switch (this) {
-      case Nodes(List<String> names) -> new Nodes(all.apply(names));
-      case Amounts(Map<String, Long> amounts) -> new Amounts(renamed(amounts, name));
-      case Changes(Map<String, NodeChange> changes) -> new Changes(renamed(changes, name));
+      case Nodes(List<String> names) -> new Nodes(renameAll.apply(names));
+      case Amounts(Map<String, Long> amounts) -> new Amounts(renamed(amounts, newName));
+      case Changes(Map<String, NodeChange> changes) -> new Changes(renamed(changes, newName));
       case CutLinks(Grudge grudge) ->
           new CutLinks(
               new Grudge(
-                  each(renamed(grudge.drops(), name), dropped -> Set.copyOf(all.apply(dropped)))));
+                  mapValues(
+                      renamed(grudge.drops(), newName),
+                      dropped -> Set.copyOf(renameAll.apply(dropped)))));
     };
   }
 
   private static <T> Map<String, T> renamed(
-      Map<String, T> byNode, Function<String, Optional<String>> name) {
+      Map<String, T> byNode, Function<String, Optional<String>> newName) {
     Map<String, T> kept = new TreeMap<>();
-    byNode.forEach((node, value) -> name.apply(node).ifPresent(other -> kept.put(other, value)));
+    byNode.forEach((node, value) -> newName.apply(node).ifPresent(other -> kept.put(other, value)));
     return kept;
   }
 
@@ -75,7 +77,7 @@ public sealed interface FaultValue {
 
     @Override
     public Object stored() {
-      return each(grudge.drops(), List::copyOf);
+      return mapValues(grudge.drops(), List::copyOf);
     }
   }
 
@@ -104,21 +106,21 @@ public sealed interface FaultValue {
 
     @Override
     public Object stored() {
-      return each(byNode, NodeChange::label);
+      return mapValues(byNode, NodeChange::label);
     }
   }
 
-  /** The links of a value that is known to be that of a partition. */
+  /** The cut links; only for the value of a partition. */
   default Grudge grudge() {
     return ((CutLinks) this).grudge();
   }
 
-  /** The amounts of a value that is known to be that of a packet fault. */
+  /** The amounts by node; only for the value of a packet fault. */
   default Map<String, Long> amounts() {
     return ((Amounts) this).byNode();
   }
 
-  /** The changes of a value that is known to have them. */
+  /** The changes by node; only for {@link Changes}. */
   default Map<String, NodeChange> changes() {
     return ((Changes) this).byNode();
   }
@@ -142,10 +144,11 @@ public sealed interface FaultValue {
       }
       case PACKETS ->
           new Amounts(
-              each(byNode(stored, Number.class, "each node needs a number"), Number::longValue));
+              mapValues(
+                  byNode(stored, Number.class, "each node needs a number"), Number::longValue));
       case CLOCK, DISK, CRASH, WIPE, MEMBERS, RESOURCES, UPGRADE ->
           new Changes(
-              each(
+              mapValues(
                   byNode(
                       stored,
                       String.class,
@@ -165,16 +168,16 @@ public sealed interface FaultValue {
     return values;
   }
 
-  private static List<String> names(String whose, Object stored) {
+  private static List<String> names(String owner, Object stored) {
     if (!(stored instanceof List<?> list)
         || list.isEmpty()
         || !list.stream().allMatch(String.class::isInstance)) {
-      throw new IllegalArgumentException(whose + " needs a list of nodes, not " + stored);
+      throw new IllegalArgumentException(owner + " needs a list of nodes, not " + stored);
     }
     return list.stream().map(String::valueOf).toList();
   }
 
-  private static <A, B> Map<String, B> each(Map<String, A> values, Function<A, B> convert) {
+  private static <A, B> Map<String, B> mapValues(Map<String, A> values, Function<A, B> convert) {
     Map<String, B> converted = new TreeMap<>();
     values.forEach((node, value) -> converted.put(node, convert.apply(value)));
     return converted;

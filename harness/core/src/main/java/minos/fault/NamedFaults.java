@@ -31,7 +31,7 @@ public record NamedFaults(String name, List<Fault> faults) {
   private static final String ALL = "all";
   private static final int NODES_MAX = 99;
 
-  /** The name for all faults that can be had, and that a correct store must survive together. */
+  /** The name for all supported faults that a correct store must survive in combination. */
   public static final String AVAILABLE = "available";
 
   /** The names that do not stand for a type of fault: {@code none} and {@code all}. */
@@ -46,12 +46,18 @@ public record NamedFaults(String name, List<Fault> faults) {
     return types;
   }
 
-  /** The partitions with a given shape; other partitions between nodes have the same shapes. */
+  /**
+   * The partition shapes by label, with descriptions; all types of partitions between nodes have
+   * these shapes.
+   */
   public static Map<String, String> shapes() {
     return variants(BuiltInFaultType.PARTITION);
   }
 
-  /** The kills of given nodes; all faults except partitions between nodes have these targets. */
+  /**
+   * The targets of kills by label, with descriptions; all faults except partitions between nodes
+   * have these targets.
+   */
   public static Map<String, String> targets() {
     return variants(BuiltInFaultType.KILL);
   }
@@ -63,7 +69,7 @@ public record NamedFaults(String name, List<Fault> faults) {
     return variants;
   }
 
-  /** The names that select built-in faults: each type, alone and with what it usually hits. */
+  /** The names that select built-in faults: each type, alone and with each of its usual targets. */
   public static Stream<String> all() {
     return Arrays.stream(BuiltInFaultType.values())
         .flatMap(type ->
@@ -108,14 +114,14 @@ public record NamedFaults(String name, List<Fault> faults) {
 
   /** Finds the faults with these names, as {@link #parse} does; no name means no faults. */
   public static List<NamedFaults> of(List<String> names, FaultSupport support) {
-    ExcludedFaults excluded = ExcludedFaults.in(names);
+    ExcludedFaults excluded = ExcludedFaults.fromNames(names);
     if (!excluded.groups().isEmpty()) {
-      return excluded.removeFrom(of(ExcludedFaults.others(names), support), support);
+      return excluded.removeFrom(of(ExcludedFaults.withoutExclusions(names), support), support);
     }
     if (names.equals(List.of(ALL))) {
       return families(support, FaultType::isSelectedWithFamily);
     }
-    if (names.equals(List.of(AVAILABLE)) && !support.custom().contains(AVAILABLE)) {
+    if (names.equals(List.of(AVAILABLE)) && !support.customFaults().contains(AVAILABLE)) {
       List<NamedFaults> kinds =
           families(support, support::mustSurvive).stream()
               .filter(kind -> support.nodes() > 1 || !kind.family().has(FamilyTrait.NEEDS_PEERS))
@@ -132,7 +138,7 @@ public record NamedFaults(String name, List<Fault> faults) {
     for (String name : names) {
       if (name.equals(NONE)
           || name.equals(ALL)
-          || (name.equals(AVAILABLE) && !support.custom().contains(name))) {
+          || (name.equals(AVAILABLE) && !support.customFaults().contains(name))) {
         throw new IllegalArgumentException(
             "fault " + name + " cannot be combined with others: drop it or the others");
       }
@@ -143,7 +149,7 @@ public record NamedFaults(String name, List<Fault> faults) {
     return names.stream().map(name -> named(name, support)).toList();
   }
 
-  /** Makes a kind of each fault that the store defines, so that schedules give each a turn. */
+  /** Makes a separate entry for each custom fault, so that each gets scheduled. */
   private Stream<NamedFaults> splitCustom() {
     return family() != Fault.Family.CUSTOM
         ? Stream.of(this)
@@ -160,34 +166,34 @@ public record NamedFaults(String name, List<Fault> faults) {
         .map(family ->
             new NamedFaults(
                 family.label(),
-                byChance(support, type -> type.family() == family && wanted.test(type))
+                drawableFaults(support, type -> type.family() == family && wanted.test(type))
                     .filter(support::supports)
                     .toList()))
         .filter(kind -> !kind.faults().isEmpty())
         .toList();
   }
 
-  private static Stream<Fault> byChance(FaultSupport support, Predicate<FaultType> wanted) {
+  private static Stream<Fault> drawableFaults(FaultSupport support, Predicate<FaultType> wanted) {
     return faults(support, wanted).filter(fault -> fault.weight() > 0);
   }
 
   /** Draws one of the selected faults at random, by weight. */
   public Fault draw(Seed seed) {
-    List<Fault> lots =
+    List<Fault> weightedFaults =
         faults.stream()
             .flatMap(fault -> Collections.nCopies(Math.max(1, fault.weight()), fault).stream())
             .toList();
-    return faults.size() == 1 ? faults.getFirst() : seed.pick(lots);
+    return faults.size() == 1 ? faults.getFirst() : seed.pick(weightedFaults);
   }
 
-  /** The faults that these are for a store that does not tell who leads. */
+  /** The fallback for these faults if the store does not report its leader. */
   public NamedFaults withoutLeader() {
     List<Fault> others = faults.stream().map(Fault::withoutLeader).distinct().toList();
-    return new NamedFaults(isAimedByLeader() ? others.getFirst().label() : name, others);
+    return new NamedFaults(targetDependsOnLeader() ? others.getFirst().label() : name, others);
   }
 
   /** Whether the name asks for the leader or a follower, as {@code kill-leader} does. */
-  public boolean isAimedByLeader() {
+  public boolean targetDependsOnLeader() {
     return faults.getFirst().needsLeader() && namesTarget();
   }
 
@@ -205,8 +211,8 @@ public record NamedFaults(String name, List<Fault> faults) {
   }
 
   /**
-   * Whether this name selects the fault, even if the user or the schedule chose its nodes. A fault
-   * of the leader is none of chosen nodes, since these may be followers.
+   * Whether this name selects the fault, even if the user or the schedule chose its nodes. A name
+   * that targets the leader does not cover explicitly chosen nodes, since these may be followers.
    */
   public boolean covers(Fault fault) {
     return faults.contains(fault.unresolved())
@@ -214,24 +220,24 @@ public record NamedFaults(String name, List<Fault> faults) {
         || ((fault.scope() instanceof ExplicitTargetNodes
                 || (fault.role().isEmpty() && faults.getFirst().role().isPresent()))
             && faults.stream()
-                .filter(selected -> !isOfLeader(selected.scope()))
+                .filter(selected -> !targetsLeader(selected.scope()))
                 .anyMatch(selected -> selected.type().equals(fault.type())));
   }
 
-  private static boolean isOfLeader(FaultTarget scope) {
+  private static boolean targetsLeader(FaultTarget scope) {
     return scope == AutomaticTargetNodes.LEADER || scope == NamedPartitionShape.LEADER;
   }
 
   private static NamedFaults named(String name, FaultSupport support) {
-    List<Fault> meant = meantBy(name, support);
-    if (meant.isEmpty() && name.equals(Fault.Family.CUSTOM.label())) {
+    List<Fault> selectedFaults = selectedBy(name, support);
+    if (selectedFaults.isEmpty() && name.equals(Fault.Family.CUSTOM.label())) {
       throw new FaultUnavailableException(
           name,
           support
               .lacks()
               .getOrDefault(Capability.CUSTOM_FAULTS, "the store defines no faults itself"));
     }
-    if (meant.isEmpty()) {
+    if (selectedFaults.isEmpty()) {
       String guess =
           ClosestMatch.of(name, names(support))
               .map(near -> ", did you mean " + near + "?")
@@ -239,62 +245,66 @@ public record NamedFaults(String name, List<Fault> faults) {
       throw new IllegalArgumentException(
           "unknown fault '" + name + "'" + guess + " (see: minos list faults)");
     }
-    List<Fault> possible = meant.stream().filter(support::supports).toList();
+    List<Fault> possible = selectedFaults.stream().filter(support::supports).toList();
     if (possible.isEmpty()) {
-      throw refusal(name, meant, support);
+      throw unsupportedError(name, selectedFaults, support);
     }
     return new NamedFaults(name, possible);
   }
 
   /** The fault of that name, or else all faults of that type or family that can be drawn. */
-  private static List<Fault> meantBy(String name, FaultSupport support) {
-    Optional<Fault> exactly =
-        support.types().stream().flatMap(type -> type.labelled(name).stream()).findFirst();
-    if (exactly.isPresent()) {
-      List<Fault> inRoles = support.inEachRole(exactly.get()).toList();
-      return inRoles.isEmpty() || inRoles.contains(exactly.get())
-          ? List.of(exactly.get())
+  private static List<Fault> selectedBy(String name, FaultSupport support) {
+    Optional<Fault> exactMatch =
+        support.types().stream().flatMap(type -> type.findByLabel(name).stream()).findFirst();
+    if (exactMatch.isPresent()) {
+      List<Fault> inRoles = support.inEachRole(exactMatch.get()).toList();
+      return inRoles.isEmpty() || inRoles.contains(exactMatch.get())
+          ? List.of(exactMatch.get())
           : inRoles;
     }
     String[] parts = name.split("@", 2);
     if (parts.length == 2) {
-      return meantBy(parts[0], new FaultSupport(support.nodes(), support.lacks(), support.custom()))
+      return selectedBy(
+              parts[0], new FaultSupport(support.nodes(), support.lacks(), support.customFaults()))
           .stream()
           .filter(fault -> fault.weight() > 0)
           .<Fault>map(fault -> new Fault.InRole(fault, parts[1]))
           .toList();
     }
-    List<Fault> ofType = byChance(support, type -> type.label().equals(name)).toList();
+    List<Fault> ofType = drawableFaults(support, type -> type.label().equals(name)).toList();
     return ofType.isEmpty()
-        ? byChance(
+        ? drawableFaults(
                 support, type -> type.family().label().equals(name) && type.isSelectedWithFamily())
             .toList()
         : ofType;
   }
 
-  private static IllegalArgumentException refusal(
-      String name, List<Fault> meant, FaultSupport support) {
-    return meant.stream()
+  private static IllegalArgumentException unsupportedError(
+      String name, List<Fault> selectedFaults, FaultSupport support) {
+    return selectedFaults.stream()
         .flatMap(fault -> support.whyUnsupported(fault).stream())
         .findFirst()
         .<IllegalArgumentException>map(reason -> new FaultUnavailableException(name, reason))
         .orElseGet(() ->
             new IllegalArgumentException(
                 "fault %s has no effect on %s: %s"
-                    .formatted(name, count(support.nodesOf(meant.getFirst())), advice(meant))));
+                    .formatted(
+                        name,
+                        formatNodeCount(support.candidateCount(selectedFaults.getFirst())),
+                        advice(selectedFaults))));
   }
 
-  private static String count(int nodes) {
+  private static String formatNodeCount(int nodes) {
     return nodes == 1 ? "1 node" : nodes + " nodes";
   }
 
-  private static String advice(List<Fault> meant) {
-    int enough = 1;
-    while (!hitsAny(meant, enough) && enough < NODES_MAX) {
-      enough++;
+  private static String advice(List<Fault> selectedFaults) {
+    int nodesNeeded = 1;
+    while (!hitsAny(selectedFaults, nodesNeeded) && nodesNeeded < NODES_MAX) {
+      nodesNeeded++;
     }
-    return hitsAny(meant, enough)
-        ? "use at least " + enough + ", or drop it"
+    return hitsAny(selectedFaults, nodesNeeded)
+        ? "use at least " + nodesNeeded + ", or drop it"
         : "Minos never destroys the data of a majority, which no store survives; choose a minority";
   }
 

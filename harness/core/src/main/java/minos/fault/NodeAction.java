@@ -5,5 +5,5 @@ import minos.cluster.Node;
 
 /** A change of the process of one node. */
 public interface NodeAction {
-  void on(Node node) throws FaultNotInjected;
+  void applyTo(Node node) throws FaultNotInjected;
 }

@@ -8,7 +8,7 @@ import minos.cluster.CrashPoint;
 
 /** What a fault does to one node, exactly enough to repeat it. */
 public sealed interface NodeChange {
-  /** Its text in the history and in faults.json, which {@link NodeChangeParser} reads. */
+  /** The string for the history and faults.json, which {@link NodeChangeParser} reads. */
   String label();
 
   record Clock(ClockSetting setting) implements NodeChange {
@@ -31,7 +31,7 @@ public sealed interface NodeChange {
     }
   }
 
-  /** A corruption whose file and place are drawn from the seed once the files are known. */
+  /** A corruption whose file and offset are drawn from the seed once the files are known. */
   record Corruption(FileCorruption kind, long seed) implements NodeChange {
     @Override
     public String label() {
@@ -46,7 +46,7 @@ public sealed interface NodeChange {
     }
   }
 
-  record CutFile(String file, long size) implements NodeChange {
+  record TruncatedFile(String file, long size) implements NodeChange {
     @Override
     public String label() {
       return "cut " + file + " to " + size;
@@ -111,11 +111,13 @@ public sealed interface NodeChange {
     }
   }
 
-  /** A text of a script that means nothing: injecting it fails, and the run records it as it is. */
+  /**
+   * An unparsable string from a fault script: injecting it fails, and the run records it verbatim.
+   */
   record Unknown(String label, String expected) implements NodeChange {}
 
-  /** The error of an injector that gets a change which it cannot make. */
-  default IllegalArgumentException refusal() {
+  /** The exception for an injector to throw if it cannot apply this change. */
+  default IllegalArgumentException unsupportedError() {
     return new IllegalArgumentException(
         this instanceof Unknown(String text, String expected)
             ? expected + ", not '" + text + "'"

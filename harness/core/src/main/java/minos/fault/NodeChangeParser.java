@@ -14,48 +14,49 @@ import minos.fault.NodeChange.Plain;
 /** Reads the {@linkplain NodeChange#label labels} in stored faults. */
 record NodeChangeParser(String text) {
   static NodeChange parse(Fault.Family family, String text) {
-    return new NodeChangeParser(text).of(family);
+    return new NodeChangeParser(text).parseFor(family);
   }
 
-  private NodeChange of(Fault.Family family) {
+  private NodeChange parseFor(Fault.Family family) {
     return switch (family) {
       case CLOCK ->
-          first(clocks(), "a clock setting is '+250 ms', '-250 ms and back every 50 ms' or 'x1.6'");
+          firstOrUnknown(
+              clocks(), "a clock setting is '+250 ms', '-250 ms and back every 50 ms' or 'x1.6'");
       case DISK ->
-          first(
+          firstOrUnknown(
               disks(),
               "a disk fault is 'slow 100', 'full', 'fail', 'flip FILE at OFFSET bit N' or"
                   + " 'cut FILE to SIZE'");
       case CRASH ->
-          first(
+          firstOrUnknown(
               crashes(),
               "a crash point is a name such as before-log-force, or a call as in faults.json");
-      case WIPE -> among(Plain.WIPE_AND_RESTART).findFirst().orElse(Plain.WIPE);
+      case WIPE -> matchLabel(Plain.WIPE_AND_RESTART).findFirst().orElse(Plain.WIPE);
       case MEMBERS ->
-          first(
-              among(Plain.REMOVE, Plain.REPLACE, Plain.DEMOTE, Plain.TRANSFER, Plain.JOIN),
+          firstOrUnknown(
+              matchLabel(Plain.REMOVE, Plain.REPLACE, Plain.DEMOTE, Plain.TRANSFER, Plain.JOIN),
               "a membership change is 'remove', 'replace', 'demote', 'transfer' or 'join'");
-      case RESOURCES -> first(limits(), "a limit is 'cpu 0.1' or 'memory +4194304 bytes'");
+      case RESOURCES -> firstOrUnknown(limits(), "a limit is 'cpu 0.1' or 'memory +4194304 bytes'");
       case UPGRADE ->
-          first(
-              as("(.*?) to (.*)", it -> new NodeChange.Upgrade(it.group(1), it.group(2))),
+          firstOrUnknown(
+              matchPattern("(.*?) to (.*)", it -> new NodeChange.Upgrade(it.group(1), it.group(2))),
               "an upgrade is 'OLD to NEW'");
       case PARTITION, PACKETS, KILL, PAUSE, CUSTOM ->
           new NodeChange.Unknown(text, "this fault has no text");
     };
   }
 
-  private NodeChange first(Stream<NodeChange> matches, String expected) {
+  private NodeChange firstOrUnknown(Stream<NodeChange> matches, String expected) {
     return matches.findFirst().orElse(new NodeChange.Unknown(text, expected));
   }
 
   private Stream<NodeChange> clocks() {
     return Stream.<Stream<ClockSetting>>of(
-            as("([+-]\\d{1,9}) ms", it -> new ClockSetting.Jump(number(it, 1))),
-            as(
+            matchPattern("([+-]\\d{1,9}) ms", it -> new ClockSetting.Jump(number(it, 1))),
+            matchPattern(
                 "([+-]\\d{1,9}) ms and back every (\\d{1,6}) ms",
                 it -> new ClockSetting.Strobe(number(it, 1), number(it, 2))),
-            as(
+            matchPattern(
                 "x(?![0.]+$)(\\d{1,3}(?:\\.\\d{1,3})?)",
                 it -> new ClockSetting.Rate(Double.parseDouble(it.group(1)))))
         .flatMap(matches -> matches.map(NodeChange.Clock::new));
@@ -64,40 +65,43 @@ record NodeChangeParser(String text) {
   private Stream<NodeChange> disks() {
     return Stream.<Stream<NodeChange>>of(
             Stream.of(FileCorruption.values()).flatMap(this::corruption),
-            among(Plain.FULL, Plain.FAIL),
-            as("slow (\\d{1,12})", it -> new NodeChange.SlowFsyncs(number(it, 1))),
-            as(
+            matchLabel(Plain.FULL, Plain.FAIL),
+            matchPattern("slow (\\d{1,12})", it -> new NodeChange.SlowFsyncs(number(it, 1))),
+            matchPattern(
                 "flip (\\S{1,200}) at (\\d{1,12}) bit ([0-7])",
                 it -> new NodeChange.FlippedBit(it.group(1), number(it, 2), (int) number(it, 3))),
-            as(
+            matchPattern(
                 "cut (\\S{1,200}) to (\\d{1,12})",
-                it -> new NodeChange.CutFile(it.group(1), number(it, 2))))
+                it -> new NodeChange.TruncatedFile(it.group(1), number(it, 2))))
         .flatMap(matches -> matches);
   }
 
   private Stream<NodeChange> corruption(FileCorruption kind) {
-    return as(
+    return matchPattern(
         kind.label() + " by (-?\\d{1,19})",
         it -> new NodeChange.Corruption(kind, new BigInteger(it.group(1)).longValue()));
   }
 
   private Stream<NodeChange> crashes() {
     return Stream.concat(
-        among(Stream.of(CrashPoint.values()).map(NodeChange.Crash::new).toArray(NodeChange[]::new)),
+        matchLabel(
+            Stream.of(CrashPoint.values()).map(NodeChange.Crash::new).toArray(NodeChange[]::new)),
         CallPoint.parse(text).map(NodeChange.AtCall::new).stream());
   }
 
   private Stream<NodeChange> limits() {
     return Stream.concat(
-        as("cpu (0\\.\\d{1,3})", it -> new NodeChange.CpuLimit(new BigDecimal(it.group(1)))),
-        as("memory \\+(\\d{1,12}) bytes", it -> new NodeChange.MemoryLimit(number(it, 1))));
+        matchPattern(
+            "cpu (0\\.\\d{1,3})", it -> new NodeChange.CpuLimit(new BigDecimal(it.group(1)))),
+        matchPattern(
+            "memory \\+(\\d{1,12}) bytes", it -> new NodeChange.MemoryLimit(number(it, 1))));
   }
 
-  private <T> Stream<T> as(String pattern, Function<Matcher, T> meaning) {
-    return Stream.of(Pattern.compile(pattern).matcher(text)).filter(Matcher::matches).map(meaning);
+  private <T> Stream<T> matchPattern(String pattern, Function<Matcher, T> convert) {
+    return Stream.of(Pattern.compile(pattern).matcher(text)).filter(Matcher::matches).map(convert);
   }
 
-  private Stream<NodeChange> among(NodeChange... changes) {
+  private Stream<NodeChange> matchLabel(NodeChange... changes) {
     return Stream.of(changes).filter(change -> change.label().equals(text));
   }
 

@@ -36,17 +36,17 @@ final class NodeChanges {
     return new NodeChange.MemoryLimit(seed.between(4, 32) * (1 << 20));
   }
 
-  /** A delay of packets, from about the shortest election timeout that stores have. */
+  /** Draws a packet delay; the minimum is about the shortest election timeout of real stores. */
   static long lateMillis(Seed seed) {
     return seed.between(300, 1_500);
   }
 
-  /** Half of the crashes come without a hold; of a hold, each order of magnitude is as likely. */
+  /** Half of the crashes have no hold; the duration of a hold is log-uniform. */
   static NodeChange atCall(CallPoint.Then then, Seed seed) {
-    boolean goesOn = then == CallPoint.Then.GO_ON;
-    boolean holds = goesOn || (then.kills() && seed.child("holds").flip());
+    boolean isStall = then == CallPoint.Then.GO_ON;
+    boolean holds = isStall || (then.kills() && seed.child("holds").flip());
     long millis =
-        holds ? Math.round(Math.pow(goesOn ? 3_000 : 200, seed.child("hold").uniform())) : 0;
+        holds ? Math.round(Math.pow(isStall ? 3_000 : 200, seed.child("hold").uniform())) : 0;
     return new NodeChange.AtCall(
         new CallPoint(
             CallPoint.ANY + seed.state(),

@@ -1,7 +1,7 @@
 /**
  * Faults as values: their types, what they have hit, and their records. Read {@link
- * minos.fault.Fault} first. {@code target} says whom they hit, {@code schedule} when, and {@code
- * inject} does it.
+ * minos.fault.Fault} first. {@code target} chooses the nodes, {@code schedule} the times, and
+ * {@code inject} injects the faults.
  */
 @NullMarked
 package minos.fault;

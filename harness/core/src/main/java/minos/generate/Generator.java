@@ -6,8 +6,8 @@ import minos.history.Op;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A pure source of operations: called again with the same context, it returns the same result. Its
- * answer carries the generator that continues.
+ * A pure source of operations: called again with the same context, it returns the same result. The
+ * result includes the generator to use next.
  */
 public interface Generator {
 
@@ -23,18 +23,18 @@ public interface Generator {
   }
 
   /**
-   * Operations that other processes start as soon as this one has succeeded, if they are free;
-   * usually none. They come in addition to the rate of the run.
+   * Follow-up operations that other free processes start as soon as the given operation has
+   * succeeded; usually none. They do not count against the rate of the run.
    */
   default List<Invocation> after(Invocation succeeded) {
     return List.of();
   }
 
   /**
-   * Returns the generator that continues during a surge of the load around a fault, when operations
-   * come faster and concern few objects; usually this one.
+   * Returns the generator to use during a load surge around a fault, when operations come faster
+   * and concern few objects; usually this generator.
    *
-   * @param factor how many times as high the rate is; 1 ends the surge
+   * @param factor the multiplier of the rate; 1 ends the surge
    */
   default Generator surge(int factor) {
     return this;
@@ -56,7 +56,7 @@ public interface Generator {
       this(f, key, value, Map.of());
     }
 
-    /** Its line in a history. */
+    /** Converts this invocation to a history entry. */
     public Op op(long index, long nanos, int process) {
       return new Op(index, nanos, process, Op.Type.INVOKE, f, key, value, extra);
     }

@@ -108,8 +108,8 @@ public final class Generators {
   /** Starts a generator when this time has passed since its first call. */
   public static Generator delay(long nanos, Generator generator) {
     return context -> {
-      long begin = context.nanos() + nanos;
-      return new Next.Wait(begin, from(begin, generator));
+      long startNanos = context.nanos() + nanos;
+      return new Next.Wait(startNanos, from(startNanos, generator));
     };
   }
 
@@ -146,15 +146,17 @@ public final class Generators {
     }
   }
 
-  private record Repeated(Generator whole, Generator rest, boolean fresh) implements Generator {
+  private record Repeated(Generator original, Generator rest, boolean isAtStart)
+      implements Generator {
     @Override
     public Next next(Context context) {
       return switch (rest.next(context)) {
         case Next.Invoke(Invocation invocation, Generator more) ->
-            new Next.Invoke(invocation, new Repeated(whole, more, false));
+            new Next.Invoke(invocation, new Repeated(original, more, false));
         case Next.Wait(long until, Generator more) ->
-            new Next.Wait(until, new Repeated(whole, more, fresh));
-        case Next.Done done -> fresh ? done : new Repeated(whole, whole, true).next(context);
+            new Next.Wait(until, new Repeated(original, more, isAtStart));
+        case Next.Done done ->
+            isAtStart ? done : new Repeated(original, original, true).next(context);
       };
     }
   }
@@ -190,7 +192,7 @@ public final class Generators {
       return switch (choices.get(chosen).generator().next(context)) {
         case Next.Invoke(Invocation invocation, Generator rest) ->
             new Next.Invoke(invocation, new Mixed(seed.next(), with(chosen, rest)));
-        // The choice stands until its time has come: the seed does not move on.
+        // Keep this choice until the wait is over: the seed does not advance.
         case Next.Wait(long until, Generator rest) ->
             new Next.Wait(until, new Mixed(seed, with(chosen, rest)));
         case Next.Done done -> new Mixed(seed.next(), without(chosen)).next(context);
@@ -221,15 +223,17 @@ public final class Generators {
   }
 
   /**
-   * @param factor of the current surge; 1 without one
-   * @param at when the next operation is due; empty for at once
+   * Paces a generator with random intervals.
+   *
+   * @param factor the rate multiplier of the current surge; 1 without a surge
+   * @param dueNanos when the next operation is due; empty for immediately
    */
   private record Staggered(
-      Seed seed, long meanNanos, int factor, OptionalLong at, Generator generator)
+      Seed seed, long meanNanos, int factor, OptionalLong dueNanos, Generator generator)
       implements Generator {
     @Override
     public Next next(Context context) {
-      long due = at.orElse(context.nanos());
+      long due = dueNanos.orElse(context.nanos());
       if (context.nanos() < due) {
         return new Next.Wait(due, this);
       }
@@ -256,11 +260,14 @@ public final class Generators {
       return generator.after(succeeded);
     }
 
-    /** A surge does not wait for the next operation of the usual rate, which may come after it. */
+    /**
+     * A surge starts at once: at the usual rate, the next operation might be due only after the
+     * surge.
+     */
     @Override
-    public Generator surge(int next) {
-      OptionalLong due = next > factor ? OptionalLong.empty() : at;
-      return new Staggered(seed, meanNanos, next, due, generator.surge(next));
+    public Generator surge(int newFactor) {
+      OptionalLong due = newFactor > factor ? OptionalLong.empty() : dueNanos;
+      return new Staggered(seed, meanNanos, newFactor, due, generator.surge(newFactor));
     }
 
     private long after(long due, Context context) {

@@ -22,18 +22,20 @@ public record ConfidenceInterval(double low, double high) {
     double share = (double) successes / trials;
     double z2 = Z_95 * Z_95;
     double centre = share + z2 / (2 * trials);
-    double half = Z_95 * Math.sqrt(share * (1 - share) / trials + z2 / (4.0 * trials * trials));
+    double halfWidth =
+        Z_95 * Math.sqrt(share * (1 - share) / trials + z2 / (4.0 * trials * trials));
     double scale = 1 + z2 / trials;
     return new ConfidenceInterval(
-        successes == 0 ? 0 : (centre - half) / scale,
-        successes == trials ? 1 : (centre + half) / scale);
+        successes == 0 ? 0 : (centre - halfWidth) / scale,
+        successes == trials ? 1 : (centre + halfWidth) / scale);
   }
 
   /**
-   * How many trials without a success leave at most this chance that the probability is still in
-   * the interval; {@link Long#MAX_VALUE} if the interval begins at 0.
+   * How many trials must fail in a row before the chance of that, for any probability in the
+   * interval, is at most the given significance level; {@link Long#MAX_VALUE} if the interval
+   * begins at 0.
    */
-  public long missesToRuleOut(double doubt) {
-    return low == 0 ? Long.MAX_VALUE : (long) Math.ceil(Math.log(doubt) / Math.log(1 - low));
+  public long missesToRuleOut(double significance) {
+    return low == 0 ? Long.MAX_VALUE : (long) Math.ceil(Math.log(significance) / Math.log(1 - low));
   }
 }

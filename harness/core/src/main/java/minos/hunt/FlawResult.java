@@ -10,7 +10,7 @@ import minos.run.Test;
 /**
  * How often, how fast and by which detectors one flaw was caught in a hunt.
  *
- * @param flaw id; {@link Hunt#NONE} for the store without a flaw
+ * @param flaw id; {@link Hunt#NO_FLAW} for the store without a flaw
  * @param doubts trials with verdict unknown, by their reason; the most frequent first
  * @param reached trials in which the flaw took effect, so that it could be caught; empty if unknown
  * @param byDetector catches by each detector; several may catch the same trial
@@ -32,7 +32,7 @@ public record FlawResult(
     List<Example> examples) {
 
   /** The number of trials with verdict unknown. */
-  public long unknown() {
+  public long unknownTrials() {
     return doubts.stream().mapToLong(Doubt::trials).sum();
   }
 
@@ -48,7 +48,7 @@ public record FlawResult(
   public record Cost(long trials, long virtualNanos, long processorNanos) {
     static final Cost NONE = new Cost(0, 0, 0);
 
-    Cost and(Trial.Result outcome) {
+    Cost plus(Trial.Result outcome) {
       return new Cost(
           trials + 1,
           virtualNanos + outcome.virtualNanos(),
@@ -62,9 +62,9 @@ public record FlawResult(
   /**
    * A trial that caught the flaw.
    *
-   * @param detectors all that caught it
-   * @param firstDetector the first of them
-   * @param what the first one reported
+   * @param detectors all detectors that caught the flaw
+   * @param firstDetector the detector that caught it first
+   * @param what the first detector's report
    */
   public record Example(
       TrialConditions conditions,
@@ -78,6 +78,6 @@ public record FlawResult(
   }
 
   public boolean isWithoutFlaw() {
-    return flaw.equals(Hunt.NONE);
+    return flaw.equals(Hunt.NO_FLAW);
   }
 }

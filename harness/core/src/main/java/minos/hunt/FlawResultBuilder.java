@@ -25,17 +25,17 @@ final class FlawResultBuilder {
    * Words in which reasons of one kind differ, such as {@code kill-leader}, {@code n2} or {@code
    * 4.5}.
    */
-  private static final Pattern PARTICULARS = Pattern.compile("\\S*[\\d-]\\S* ?");
+  private static final Pattern VARIABLE_WORDS = Pattern.compile("\\S*[\\d-]\\S* ?");
 
   private final String flaw;
   private final Map<TrialConditions, ConditionsResult> byConditions = new LinkedHashMap<>();
   private final Map<BugDetector, Long> byDetector = new EnumMap<>(BugDetector.class);
-  private final Map<BugDetector, Long> firstBy = new EnumMap<>(BugDetector.class);
+  private final Map<BugDetector, Long> firstByDetector = new EnumMap<>(BugDetector.class);
   private final List<Cost> costs = new ArrayList<>();
-  private Cost sinceCatch = Cost.NONE;
+  private Cost costSinceCatch = Cost.NONE;
   private long trials;
   private final Map<String, FlawResult.Doubt> doubts = new LinkedHashMap<>();
-  private OptionalLong reached = OptionalLong.empty();
+  private OptionalLong triggeredTrials = OptionalLong.empty();
   private final List<FlawResult.Example> examples = new ArrayList<>();
 
   FlawResultBuilder(String flaw) {
@@ -44,7 +44,7 @@ final class FlawResultBuilder {
 
   void add(TrialConditions conditions, Test test, Trial.Result outcome) {
     trials++;
-    sinceCatch = sinceCatch.and(outcome);
+    costSinceCatch = costSinceCatch.plus(outcome);
     byConditions.merge(
         conditions,
         new ConditionsResult(conditions, outcome.caught() ? 1 : 0, 1),
@@ -54,13 +54,14 @@ final class FlawResultBuilder {
         .doubt()
         .ifPresent(reason ->
             doubts.merge(
-                PARTICULARS.matcher(reason).replaceAll(""),
+                VARIABLE_WORDS.matcher(reason).replaceAll(""),
                 new FlawResult.Doubt(1, test, reason),
                 (known, next) ->
                     new FlawResult.Doubt(known.trials() + 1, known.first(), known.reason())));
     outcome
         .flawDeviations()
-        .ifPresent(count -> reached = OptionalLong.of(reached.orElse(0) + (count > 0 ? 1 : 0)));
+        .ifPresent(count ->
+            triggeredTrials = OptionalLong.of(triggeredTrials.orElse(0) + (count > 0 ? 1 : 0)));
     if (outcome.caught()) {
       addCatch(conditions, test, outcome);
     }
@@ -68,13 +69,15 @@ final class FlawResultBuilder {
 
   private void addCatch(TrialConditions conditions, Test test, Trial.Result outcome) {
     outcome.detections().keySet().forEach(detector -> byDetector.merge(detector, 1L, Long::sum));
-    firstBy.merge(outcome.first(), 1L, Long::sum);
-    costs.add(sinceCatch);
-    sinceCatch = Cost.NONE;
+    firstByDetector.merge(outcome.firstDetector(), 1L, Long::sum);
+    costs.add(costSinceCatch);
+    costSinceCatch = Cost.NONE;
     if (examples.size() < EXAMPLES_MAX) {
       Set<BugDetector> detectors = Set.copyOf(outcome.detections().keySet());
-      String what = Objects.requireNonNull(outcome.detections().get(outcome.first())).what();
-      examples.add(new FlawResult.Example(conditions, test, detectors, outcome.first(), what));
+      String report =
+          Objects.requireNonNull(outcome.detections().get(outcome.firstDetector())).description();
+      examples.add(
+          new FlawResult.Example(conditions, test, detectors, outcome.firstDetector(), report));
     }
   }
 
@@ -102,9 +105,9 @@ final class FlawResultBuilder {
         doubts.values().stream()
             .sorted(Comparator.comparingLong(FlawResult.Doubt::trials).reversed())
             .toList(),
-        reached,
+        triggeredTrials,
         Collections.unmodifiableMap(new EnumMap<>(byDetector)),
-        Collections.unmodifiableMap(new EnumMap<>(firstBy)),
+        Collections.unmodifiableMap(new EnumMap<>(firstByDetector)),
         costs.isEmpty()
             ? Optional.empty()
             : Optional.of(

@@ -24,32 +24,32 @@ import minos.time.RealTime;
 
 /**
  * Measures how reliably flaws are caught: repeats runs with each flaw under changing conditions and
- * seeds, until it was caught often enough or the time is up. Several flaws, or trials of one flaw,
- * run at a time, which does not change the trials. Flaws that are caught early leave their time to
- * the others.
+ * seeds, until the flaw was caught often enough or the time is up. Flaws and trials run in
+ * parallel, which does not affect the trials. Flaws that are caught early leave their time to the
+ * others.
  */
 public final class Hunt {
   /** The name for the store without a flaw, in which no detector may find anything. */
-  public static final String NONE = "none";
+  public static final String NO_FLAW = "none";
 
   /** Trials run in batches, at whose end threads wait for the slowest. */
   private static final int BATCH_PER_THREAD = 8;
 
   private final SystemUnderTest system;
   private final Map<String, Workload> workloads;
-  private final Test pattern;
+  private final Test template;
   private final Settings settings;
   private final RealTime clock = new RealTime();
   private volatile boolean stopped;
-  private volatile long end = Long.MAX_VALUE;
+  private volatile long deadlineNanos = Long.MAX_VALUE;
 
   /**
    * The flaws to hunt, and the limits of the hunt.
    *
-   * @param flaws ids, or {@link #NONE}
+   * @param flaws ids, or {@link #NO_FLAW}
    * @param conditions at least one
    * @param catches how often a flaw must be caught, at least once by the history if clients can see
-   *     the flaw; {@link #NONE} is hunted for an equal share of the time
+   *     the flaw; {@link #NO_FLAW} is hunted for an equal share of the time
    * @param runs maximum number of trials of each flaw
    * @param budget real time for all flaws; a trial that is not over by then does not count
    * @param detectors the detectors to use
@@ -63,35 +63,40 @@ public final class Hunt {
       Set<BugDetector> detectors) {}
 
   /**
-   * @param pattern settings of all trials except workload, faults and flaws; its seed is the first
-   * @param workloads by name, at least those that the conditions name
+   * Creates a hunt.
+   *
+   * @param template settings of all trials except workload, faults and flaws; the first trial uses
+   *     its seed
+   * @param workloads workloads by name, including all that the conditions name
    */
   public Hunt(
-      SystemUnderTest system, Map<String, Workload> workloads, Test pattern, Settings settings) {
+      SystemUnderTest system, Map<String, Workload> workloads, Test template, Settings settings) {
     this.system = system;
     this.workloads = Map.copyOf(workloads);
-    this.pattern = pattern;
+    this.template = template;
     this.settings = settings;
   }
 
   /**
+   * Runs the hunt.
+   *
    * @param threads number of trials at a time
    * @param listener receives the result of each flaw when its hunt is over, on the calling thread
-   * @return in the order of the settings
+   * @return the results, in the order of the flaws in the settings
    */
   public List<FlawResult> run(int threads, Consumer<FlawResult> listener) throws ClusterFailed {
-    end = clock.nanos() + settings.budget.toNanos();
+    deadlineNanos = clock.nanos() + settings.budget.toNanos();
     List<FlawResultBuilder> all = settings.flaws.stream().map(FlawResultBuilder::new).toList();
-    List<FlawResultBuilder> open = all;
+    List<FlawResultBuilder> unfinished = all;
     try {
       do {
-        long share = Math.max(0, end - clock.nanos()) * threads / open.size();
-        open = round(open, share, threads, listener);
-      } while (!open.isEmpty() && !stopped && clock.nanos() < end);
+        long shareNanos = Math.max(0, deadlineNanos - clock.nanos()) * threads / unfinished.size();
+        unfinished = runRound(unfinished, shareNanos, threads, listener);
+      } while (!unfinished.isEmpty() && !stopped && clock.nanos() < deadlineNanos);
     } finally {
       stopped = true;
     }
-    open.forEach(hunt -> listener.accept(hunt.result()));
+    unfinished.forEach(hunt -> listener.accept(hunt.result()));
     return all.stream().map(FlawResultBuilder::result).toList();
   }
 
@@ -101,15 +106,19 @@ public final class Hunt {
    *
    * @return the hunts that are not over
    */
-  private List<FlawResultBuilder> round(
-      List<FlawResultBuilder> open, long share, int threads, Consumer<FlawResult> listener)
+  private List<FlawResultBuilder> runRound(
+      List<FlawResultBuilder> unfinished,
+      long shareNanos,
+      int threads,
+      Consumer<FlawResult> listener)
       throws ClusterFailed {
-    List<FlawResultBuilder> left = new ArrayList<>();
-    int threadsOfEach = Math.max(1, threads / open.size());
+    List<FlawResultBuilder> remaining = new ArrayList<>();
+    int threadsPerFlaw = Math.max(1, threads / unfinished.size());
     ParallelRuns.inOrder(
-        open,
+        unfinished,
         threads,
-        hunt -> isOver(hunt, isWithoutFlaw(hunt) ? share : share / 2, threadsOfEach),
+        hunt ->
+            continueHunt(hunt, isWithoutFlaw(hunt) ? shareNanos : shareNanos / 2, threadsPerFlaw),
         (hunt, isOver) -> {
           if (isOver instanceof Attempt.Failed<Boolean>) {
             stop();
@@ -117,10 +126,10 @@ public final class Hunt {
           if (isOver.orThrow(ClusterFailed.class)) {
             listener.accept(hunt.result());
           } else {
-            left.add(hunt);
+            remaining.add(hunt);
           }
         });
-    return left;
+    return remaining;
   }
 
   /** Starts no further trial. Thread-safe. */
@@ -129,12 +138,13 @@ public final class Hunt {
   }
 
   private static boolean isWithoutFlaw(FlawResultBuilder hunt) {
-    return hunt.flaw().equals(NONE);
+    return hunt.flaw().equals(NO_FLAW);
   }
 
   /** Continues a hunt for some time, and returns whether it is over. */
-  private boolean isOver(FlawResultBuilder hunt, long nanos, int threads) throws ClusterFailed {
-    long until = Math.min(end, clock.nanos() + nanos);
+  private boolean continueHunt(FlawResultBuilder hunt, long nanos, int threads)
+      throws ClusterFailed {
+    long until = Math.min(deadlineNanos, clock.nanos() + nanos);
     while (!stopped && !isDone(hunt) && clock.nanos() < until) {
       runNextTrials(hunt, threads);
     }
@@ -146,7 +156,7 @@ public final class Hunt {
   }
 
   private boolean isCaught(FlawResultBuilder hunt) {
-    boolean byHistory =
+    boolean needsHistoryCatch =
         settings.detectors.contains(BugDetector.HISTORY)
             && system
                 .sights()
@@ -154,10 +164,12 @@ public final class Hunt {
                 .contains(SystemUnderTest.CLIENTS);
     return !isWithoutFlaw(hunt)
         && hunt.caught() >= settings.catches
-        && (!byHistory || hunt.caughtBy(BugDetector.HISTORY) > 0);
+        && (!needsHistoryCatch || hunt.caughtBy(BugDetector.HISTORY) > 0);
   }
 
-  /** Runs trials with the next conditions and seeds, and counts them as if they ran in turn. */
+  /**
+   * Runs trials with the next conditions and seeds, and counts them as if they ran sequentially.
+   */
   private void runNextTrials(FlawResultBuilder hunt, int threads) throws ClusterFailed {
     long batch = threads == 1 ? 1 : (long) threads * BATCH_PER_THREAD;
     ParallelRuns.inOrder(
@@ -168,7 +180,8 @@ public final class Hunt {
         number ->
             stopped
                 ? Optional.<Trial.Result>empty()
-                : trial(hunt.flaw(), number).run(settings.detectors, () -> clock.nanos() >= end),
+                : trial(hunt.flaw(), number)
+                    .run(settings.detectors, () -> clock.nanos() >= deadlineNanos),
         (number, attempt) -> {
           Optional<Trial.Result> outcome = attempt.orThrow(ClusterFailed.class);
           if (outcome.isPresent() && number == hunt.trials() && !isDone(hunt)) {
@@ -187,12 +200,12 @@ public final class Hunt {
     Map<Capability, String> lacks = system.lacks(World.SIM);
     boolean swarm = conditions.faults().equals(TrialConditions.SWARM);
     Test test =
-        pattern
-            .with(pattern.deployment().withFlaws(flaw.equals(NONE) ? List.of() : List.of(flaw)))
-            .with(pattern.clients().of(conditions.workload()))
-            .with(pattern.faults().of(swarm ? List.of() : kinds(conditions, lacks)))
-            .withSeed(pattern.seed() + number);
-    return new Trial(swarm ? drawn(test, workload, lacks) : test, workload, system);
+        template
+            .with(template.deployment().withFlaws(flaw.equals(NO_FLAW) ? List.of() : List.of(flaw)))
+            .with(template.clients().withWorkload(conditions.workload()))
+            .with(template.faults().withNames(swarm ? List.of() : faultNames(conditions, lacks)))
+            .withSeed(template.seed() + number);
+    return new Trial(swarm ? drawTest(test, workload, lacks) : test, workload, system);
   }
 
   private Workload workload(String name) {
@@ -203,8 +216,8 @@ public final class Hunt {
     return workload;
   }
 
-  /** Draws a test: two of three provoke what clients see, the others have any faults. */
-  private static Test drawn(Test test, Workload workload, Map<Capability, String> lacks) {
+  /** Draws a test: two thirds target bugs that clients can see, the rest have arbitrary faults. */
+  private static Test drawTest(Test test, Workload workload, Map<Capability, String> lacks) {
     boolean choosesServers = workload.settings().containsKey(WorkloadSettings.READ_FROM);
     return switch (new Seed(test.seed()).child("generator").below(3)) {
       case 0 -> SwarmTestGenerator.draw(test, lacks);
@@ -213,9 +226,9 @@ public final class Hunt {
     };
   }
 
-  private List<String> kinds(TrialConditions conditions, Map<Capability, String> lacks) {
+  private List<String> faultNames(TrialConditions conditions, Map<Capability, String> lacks) {
     return NamedFaults.parse(
-            conditions.faults(), new FaultSupport(pattern.deployment().nodes(), lacks))
+            conditions.faults(), new FaultSupport(template.deployment().nodes(), lacks))
         .stream()
         .map(NamedFaults::name)
         .toList();

@@ -30,7 +30,7 @@ public final class HuntResultJson {
     node.put("flaw", row.flaw())
         .put("caught", row.caught())
         .put("trials", row.trials())
-        .put("unknown", row.unknown())
+        .put("unknown", row.unknownTrials())
         .put("probabilityLow", row.probability().low())
         .put("probabilityHigh", row.probability().high());
     row.reached().ifPresent(trials -> node.put("reached", trials));
@@ -61,8 +61,8 @@ public final class HuntResultJson {
   /**
    * Parses the output of {@link #json}; returns the results by flaw.
    *
-   * @param source the file, as the user knows it
-   * @throws IllegalArgumentException with one line that names it and says what is wrong
+   * @param source the file name for messages
+   * @throws IllegalArgumentException with one line that names the file and the problem
    */
   public static Map<String, Earlier> read(String source, String json) {
     JsonNode root = StoredJsonFormat.HUNT.read(source, json);

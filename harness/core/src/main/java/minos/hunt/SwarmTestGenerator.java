@@ -34,27 +34,27 @@ import minos.run.Test;
  */
 final class SwarmTestGenerator {
   private static final int KINDS_MAX = 5;
-  private static final int ENDS_MAX = 3;
+  private static final int DEPOSING_FAULTS_MAX = 3;
 
   /**
    * The factor by which half of the tests are shorter: most bugs show early, so three short runs
    * find more than a long one.
    */
-  private static final int SHORTER = 3;
+  private static final int SHORT_TEST_DIVISOR = 3;
 
   private static final long INTERVAL_MIN_MILLIS = 2_000;
   private static final long INTERVAL_MAX_MILLIS = 8_000;
 
   /**
-   * The minimum interval between faults in hurried tests, for bugs that need a leader to fail
-   * before it has replicated its last entries.
+   * The minimum interval in tests with rapid faults, for bugs that need a leader to fail before it
+   * has replicated its last entries.
    */
-  private static final long HURRY_MIN_MILLIS = 300;
+  private static final long RAPID_INTERVAL_MIN_MILLIS = 300;
 
-  private static final long HURRY_MAX_MILLIS = 1_500;
+  private static final long RAPID_INTERVAL_MAX_MILLIS = 1_500;
 
   /** Most other faults have little effect without one of these, so half of the tests have one. */
-  private static final List<FaultType> USUAL =
+  private static final List<FaultType> BASIC_FAULTS =
       List.of(BuiltInFaultType.PARTITION, BuiltInFaultType.KILL, BuiltInFaultType.POWER_LOSS);
 
   /**
@@ -66,10 +66,10 @@ final class SwarmTestGenerator {
           .filter(family -> family != Fault.Family.UPGRADE && family != Fault.Family.CUSTOM)
           .toList();
 
-  private static final Set<String> ONE_NODE = Set.of("leader", "one");
+  private static final Set<String> SINGLE_NODE_TARGETS = Set.of("leader", "one");
 
   /** Faults that depose the leader or erase its memory before its last entries are replicated. */
-  private static final List<String> ENDS =
+  private static final List<String> DEPOSING_FAULTS =
       List.of(
           "partition-leader",
           "partition-leader",
@@ -80,7 +80,7 @@ final class SwarmTestGenerator {
           "members-transfer-follower");
 
   /** Faults that cause an election. */
-  private static final List<String> VACANCIES =
+  private static final List<String> ELECTION_FAULTS =
       List.of("partition-leader", "pause-leader", "kill-leader");
 
   /**
@@ -89,7 +89,7 @@ final class SwarmTestGenerator {
    * just before the cluster is split; a leadership transfer while the leader's packets are delayed;
    * a lease that a slow clock extends.
    */
-  private static final List<List<String>> KNOWN =
+  private static final List<List<String>> BUG_SEQUENCES =
       List.of(
           List.of("partition-leader", "kill-leader"),
           List.of("partition-leader", "members-demote-minority"),
@@ -100,40 +100,45 @@ final class SwarmTestGenerator {
   private SwarmTestGenerator() {}
 
   /**
-   * @param pattern the settings that are not random, the seed, and the maximum duration
+   * Draws a test.
+   *
+   * @param template the settings that are not random, the seed, and the maximum duration
    */
-  static Test draw(Test pattern, Map<Capability, String> lacks) {
-    Seed seed = new Seed(pattern.seed()).child("swarm");
+  static Test draw(Test template, Map<Capability, String> lacks) {
+    Seed seed = new Seed(template.seed()).child("swarm");
     int nodes = seed.child("nodes").pick(List.of(3, 3, 3, 5, 5, 5, 4));
     SchedulePattern schedule =
         seed.child("rhythm").pick(List.of(TURNS, ROTATION, ROTATION, BURSTS, IN_ORDER, IN_ORDER));
-    Duration time = seed.child("short").flip() ? pattern.time().dividedBy(SHORTER) : pattern.time();
+    Duration time =
+        seed.child("short").flip()
+            ? template.time().dividedBy(SHORT_TEST_DIVISOR)
+            : template.time();
     FaultSupport support = new FaultSupport(nodes, lacks);
     List<String> faults;
     if (schedule == IN_ORDER) {
       faults =
           seed.child("known").flip()
-              ? known(seed.child("order"), support)
-              : inOrder(seed.child("in order"), support);
+              ? pickKnownSequence(seed.child("order"), support)
+              : drawSequence(seed.child("in order"), support);
     } else {
       faults =
           schedule == TURNS
               ? leaderFaults(seed.child("reigns"), support)
-              : kinds(seed, schedule, support);
+              : drawKinds(seed, schedule, support);
     }
     long interval =
         schedule == TURNS || seed.child("hurry").below(4) == 0
-            ? seed.child("interval").between(HURRY_MIN_MILLIS, HURRY_MAX_MILLIS)
+            ? seed.child("interval").between(RAPID_INTERVAL_MIN_MILLIS, RAPID_INTERVAL_MAX_MILLIS)
             : seed.child("interval").between(INTERVAL_MIN_MILLIS, intervalMax(time, faults.size()));
-    return pattern
-        .with(pattern.deployment().withNodes(nodes).inSwarm(true))
+    return template
+        .with(template.deployment().withNodes(nodes).inSwarm(true))
         .with(
             new ClientPlan(
-                    pattern.clients().workload(),
+                    template.clients().workload(),
                     seed.child("concurrency").pick(List.of(2, 5, 10, 20)),
                     seed.child("rate").pick(List.of(30, 100, 200)),
                     seed.child("keys").pick(List.of(1, 3, 5)))
-                .with(pattern.clients().settings()))
+                .with(template.clients().settings()))
         .with(faultPlan(faults, schedule, interval))
         .withTime(time);
   }
@@ -156,18 +161,20 @@ final class SwarmTestGenerator {
    * Chooses kinds of faults; for a rotation, chooses only one of each family, because the rotation
    * would reach a second one too late.
    */
-  private static List<String> kinds(Seed seed, SchedulePattern schedule, FaultSupport support) {
+  private static List<String> drawKinds(Seed seed, SchedulePattern schedule, FaultSupport support) {
     List<FaultType> possible =
         Arrays.stream(BuiltInFaultType.values())
-            .filter(group -> !group.revertsFile() && isPossible(group.label(), support))
+            .filter(group -> !group.revertsFile() && isSupported(group.label(), support))
             .map(FaultType.class::cast)
             .toList();
     int size = 1 + seed.child("size").below(KINDS_MAX);
-    Stream<FaultType> usual =
-        seed.child("usual").flip() ? Stream.of(seed.child("one").pick(USUAL)) : Stream.empty();
+    Stream<FaultType> basicFault =
+        seed.child("usual").flip()
+            ? Stream.of(seed.child("one").pick(BASIC_FAULTS))
+            : Stream.empty();
     Set<Fault.Family> families = EnumSet.noneOf(Fault.Family.class);
     List<FaultType> chosen =
-        Stream.concat(usual, byFamily(seed.child("kinds"), possible))
+        Stream.concat(basicFault, byFamily(seed.child("kinds"), possible))
             .distinct()
             .filter(type -> schedule != ROTATION || families.add(type.family()))
             .limit(size)
@@ -179,7 +186,10 @@ final class SwarmTestGenerator {
         .toList();
   }
 
-  /** One of each family, then the others, so that families with many kinds do not dominate. */
+  /**
+   * Orders the types with one from each family first, so that families with many types do not
+   * dominate.
+   */
   private static Stream<FaultType> byFamily(Seed seed, List<FaultType> possible) {
     List<FaultType> shuffled = seed.shuffle(possible);
     List<Fault.Family> families = seed.next().shuffle(FAMILIES);
@@ -191,53 +201,56 @@ final class SwarmTestGenerator {
 
   /** Chooses faults that depose one leader after the other. */
   private static List<String> leaderFaults(Seed seed, FaultSupport support) {
-    return seed.child("ends").shuffle(ENDS).stream()
+    return seed.child("ends").shuffle(DEPOSING_FAULTS).stream()
         .distinct()
-        .filter(end -> isPossible(end, support))
-        .limit(1 + seed.child("size").below(ENDS_MAX))
+        .filter(deposingFault -> isSupported(deposingFault, support))
+        .limit(1 + seed.child("size").below(DEPOSING_FAULTS_MAX))
         .toList();
   }
 
   /**
-   * Chooses one or two faults of a single node, followed by one that deposes the leader while they
-   * are in force; half of the tests begin with an election.
+   * Chooses one or two single-node faults, followed by a fault that deposes the leader while they
+   * are active; half of the tests begin with an election.
    */
-  private static List<String> inOrder(Seed seed, FaultSupport support) {
-    Fault end = Fault.byLabel(seed.child("end").pick(ENDS)).orElseThrow();
+  private static List<String> drawSequence(Seed seed, FaultSupport support) {
+    Fault deposingFault = Fault.byLabel(seed.child("end").pick(DEPOSING_FAULTS)).orElseThrow();
     List<Fault> possible =
         Fault.all().stream()
-            .filter(fault -> ONE_NODE.contains(fault.variant()) && fault.family() != end.family())
+            .filter(fault ->
+                SINGLE_NODE_TARGETS.contains(fault.variant())
+                    && fault.family() != deposingFault.family())
             .filter(fault -> !fault.losesData())
-            .filter(fault -> isPossible(fault.label(), support))
+            .filter(fault -> isSupported(fault.label(), support))
             .toList();
-    List<Fault> order = new ArrayList<>(List.of(end, one(seed.child("first"), possible)));
+    List<Fault> order =
+        new ArrayList<>(List.of(deposingFault, pickFault(seed.child("first"), possible)));
     if (seed.child("both").flip()) {
-      order.add(one(seed.child("second"), possible));
+      order.add(pickFault(seed.child("second"), possible));
     }
     if (seed.child("election").flip()) {
-      order.add(Fault.byLabel(seed.child("vacancy").pick(VACANCIES)).orElseThrow());
+      order.add(Fault.byLabel(seed.child("vacancy").pick(ELECTION_FAULTS)).orElseThrow());
     }
     Set<Fault.Family> seen = EnumSet.noneOf(Fault.Family.class);
     order.removeIf(fault -> !seen.add(fault.family()));
     return order.reversed().stream()
         .map(Fault::label)
-        .filter(fault -> isPossible(fault, support))
+        .filter(fault -> isSupported(fault, support))
         .toList();
   }
 
-  private static List<String> known(Seed seed, FaultSupport support) {
-    return seed.pick(KNOWN).stream().filter(fault -> isPossible(fault, support)).toList();
+  private static List<String> pickKnownSequence(Seed seed, FaultSupport support) {
+    return seed.pick(BUG_SEQUENCES).stream().filter(fault -> isSupported(fault, support)).toList();
   }
 
   /** Chooses a fault; all families are equally likely, however many kinds they have. */
-  private static Fault one(Seed seed, List<Fault> possible) {
+  private static Fault pickFault(Seed seed, List<Fault> possible) {
     List<Fault.Family> families = possible.stream().map(Fault::family).distinct().toList();
     Fault.Family family = seed.child("family").pick(families);
     return seed.child("fault")
         .pick(possible.stream().filter(fault -> fault.family() == family).toList());
   }
 
-  static boolean isPossible(String label, FaultSupport support) {
+  static boolean isSupported(String label, FaultSupport support) {
     try {
       return !NamedFaults.of(List.of(label), support).isEmpty();
     } catch (IllegalArgumentException e) {

@@ -25,11 +25,11 @@ import minos.run.WorkloadSettings;
 record TargetedTestGenerator(Test pattern, boolean choosesServers, Map<Capability, String> lacks) {
   private static final int READS_PER_NODE = 3;
 
-  /** As many as have their turn within half a minute. */
-  private static final int SEQUENCES = 4;
+  /** The number of sequences that can be scheduled within half a minute. */
+  private static final int SEQUENCES_PER_TEST = 4;
 
-  private static final int UNUSUAL_ONE_IN = 4;
-  private static final List<Integer> NODES = List.of(3, 3, 3, 5, 5, 4);
+  private static final int SWARM_ONE_IN = 4;
+  private static final List<Integer> CLUSTER_SIZES = List.of(3, 3, 3, 5, 5, 4);
 
   private static final List<String> PARTITIONS =
       List.of(
@@ -55,10 +55,10 @@ record TargetedTestGenerator(Test pattern, boolean choosesServers, Map<Capabilit
           "power-loss-torn-all");
 
   /**
-   * Faults that a test may have besides, one of each family. So a family with many kinds does not
-   * keep out the others.
+   * Additional faults; a test has at most one from each family, so that a family with many kinds
+   * does not crowd out the others.
    */
-  private static final List<List<String>> OTHERS =
+  private static final List<List<String>> EXTRA_FAULTS =
       List.of(
           List.of("pause-leader", "pause-one"),
           List.of("clock-slow-leader", "clock-jump-leader", "clock-fast-follower"),
@@ -69,8 +69,8 @@ record TargetedTestGenerator(Test pattern, boolean choosesServers, Map<Capabilit
               "packets-loss-all"),
           List.of("disk-slow-one", "disk-flip-log-one", "wipe-one"));
 
-  /** Membership changes; those of several nodes at once have the most states in between. */
-  private static final List<String> CHANGES =
+  /** Membership changes; changing several nodes at once has the most intermediate states. */
+  private static final List<String> MEMBERSHIP_CHANGES =
       List.of(
           "members-demote-minority",
           "members-demote-minority",
@@ -78,45 +78,48 @@ record TargetedTestGenerator(Test pattern, boolean choosesServers, Map<Capabilit
           "members-replace-one");
 
   /**
-   * Draws a few of the known sequences of faults, which come again and again.
+   * Draws a few of the known fault sequences, which then repeat.
    *
-   * <p>In most tests network, disks and nodes are as they usually are. What happens between the
-   * faults of a sequence takes milliseconds, which a slow network would cover.
+   * <p>Most tests use the default settings for network, disks and nodes. What happens between the
+   * faults of a sequence takes milliseconds, and a slow network would mask it.
    */
   Test knownSequences() {
     Seed seed = new Seed(pattern.seed()).child("sequences");
     int nodes = seed.child("nodes").pick(List.of(3, 3, 5, 5, 4));
-    List<List<NamedFaults>> possible = possible(KnownSequences.names().stream(), nodes);
-    return test(seed, nodes, seed.child("unusual").below(UNUSUAL_ONE_IN) == 0)
+    List<List<NamedFaults>> possible = supportedGroups(KnownSequences.names().stream(), nodes);
+    return test(seed, nodes, seed.child("unusual").below(SWARM_ONE_IN) == 0)
         .with(
             SwarmTestGenerator.faultPlan(
                 withIntactMajority(
-                    seed.child("faults").shuffle(possible).stream().limit(SEQUENCES).toList()),
+                    seed.child("faults").shuffle(possible).stream()
+                        .limit(SEQUENCES_PER_TEST)
+                        .toList()),
                 SchedulePattern.KNOWN_SEQUENCES,
                 seed.child("interval").pick(List.of(1000, 1500, 2000))));
   }
 
   /**
    * Draws a partition, mostly with a kill or a power loss, often with a membership change, and
-   * sometimes with other faults, each with its own begin and end.
+   * sometimes with other faults, each with its own start and end.
    */
   Test staggered() {
     Seed seed = new Seed(pattern.seed()).child("staggered");
-    int nodes = seed.child("nodes").pick(NODES);
+    int nodes = seed.child("nodes").pick(CLUSTER_SIZES);
     return test(seed, nodes, true)
         .with(
             SwarmTestGenerator.faultPlan(
-                withIntactMajority(possible(faults(seed, nodes).stream().map(List::of), nodes)),
+                withIntactMajority(
+                    supportedGroups(faults(seed, nodes).stream().map(List::of), nodes)),
                 SchedulePattern.STAGGERED,
                 seed.child("interval").pick(List.of(1000, 1750, 2750))));
   }
 
   /**
-   * In half of the tests clients read from all servers, and go on at another one after a few reads,
-   * so that they see a change of the leader.
+   * In half of the tests, clients read from all servers and switch servers after a few reads, so
+   * that they see a leader change.
    */
   private Test test(Seed seed, int nodes, boolean swarm) {
-    WorkloadSettings usual =
+    WorkloadSettings defaults =
         choosesServers && seed.child("any server").flip()
             ? WorkloadSettings.NONE.readingFromAll().withReadsPerNode(READS_PER_NODE)
             : WorkloadSettings.NONE;
@@ -128,21 +131,22 @@ record TargetedTestGenerator(Test pattern, boolean choosesServers, Map<Capabilit
             seed.child("keys").pick(List.of(1, 3, 5)));
     return pattern
         .with(pattern.deployment().withNodes(nodes).inSwarm(swarm))
-        .with(clients.with(usual.and(pattern.clients().settings())));
+        .with(clients.with(defaults.and(pattern.clients().settings())));
   }
 
   private static List<String> faults(Seed seed, int nodes) {
     List<String> faults = new ArrayList<>();
-    // Only two equal halves tell an even number of nodes from the next lower one.
+    // Only a split into equal halves makes an even cluster behave differently from a cluster with
+    // one node fewer.
     faults.add(nodes % 2 == 0 ? "partition-halves" : seed.child("partition").pick(PARTITIONS));
     if (seed.child("kills").below(4) > 0) {
       faults.add(seed.child("kill").pick(KILLS));
     }
     if (seed.child("changes").flip()) {
-      faults.add(seed.child("change").pick(CHANGES));
+      faults.add(seed.child("change").pick(MEMBERSHIP_CHANGES));
     }
     Seed draw = seed.child("others");
-    for (List<String> family : OTHERS) {
+    for (List<String> family : EXTRA_FAULTS) {
       if (draw.child("any").below(3) == 0) {
         faults.add(draw.child("one").pick(family));
       }
@@ -151,21 +155,21 @@ record TargetedTestGenerator(Test pattern, boolean choosesServers, Map<Capabilit
     return faults;
   }
 
-  /** The groups whose faults the cluster can all have. */
-  private List<List<NamedFaults>> possible(Stream<List<String>> groups, int nodes) {
+  /** The groups in which the cluster supports every fault. */
+  private List<List<NamedFaults>> supportedGroups(Stream<List<String>> groups, int nodes) {
     FaultSupport support = new FaultSupport(nodes, lacks);
     return groups
         .filter(
-            group -> group.stream().allMatch(name -> SwarmTestGenerator.isPossible(name, support)))
+            group -> group.stream().allMatch(name -> SwarmTestGenerator.isSupported(name, support)))
         .map(group -> NamedFaults.of(group, support))
         .toList();
   }
 
   /**
-   * Leaves out groups with membership changes if another one loses data: a cluster that also loses
-   * members may have too few intact ones left.
+   * Leaves out groups with membership changes if any group loses data: a cluster that also loses
+   * members may have too few intact nodes left.
    *
-   * @return the names of the faults, each once
+   * @return the distinct names of the faults
    */
   private static List<String> withIntactMajority(List<List<NamedFaults>> groups) {
     boolean losesData = groups.stream().anyMatch(group -> hasAny(group, Fault::losesData));

@@ -35,18 +35,18 @@ import minos.time.Time;
 /** One simulated run of a hunt, which returns what the detectors found and stores nothing. */
 public record Trial(Test test, Workload workload, SystemUnderTest system) {
   /**
-   * A bug that a detector found, and the simulated time at which it did.
+   * A bug that a detector found, and the simulated time of the detection.
    *
    * @param title names the failure briefly, such as the invariant
-   * @param details empty if the title says all
-   * @param findings the most telling first; none if the run broke off
+   * @param details empty if the title suffices
+   * @param findings the most significant first; none if the run was aborted
    */
   public record Detection(long nanos, String title, String details, List<Finding> findings) {
     public Detection(long nanos, String title) {
       this(nanos, title, "", List.of());
     }
 
-    public String what() {
+    public String description() {
       return details.isEmpty() ? title : title + ": " + details;
     }
   }
@@ -72,10 +72,9 @@ public record Trial(Test test, Workload workload, SystemUnderTest system) {
     }
 
     /**
-     * The first detector that found something; of several at the same time, the first one in the
-     * order of {@link BugDetector}.
+     * The first detector that found something; ties are broken by the order of {@link BugDetector}.
      */
-    BugDetector first() {
+    BugDetector firstDetector() {
       return detections.entrySet().stream()
           .min(
               Comparator.comparingLong(
@@ -87,27 +86,30 @@ public record Trial(Test test, Workload workload, SystemUnderTest system) {
   }
 
   /**
+   * Runs the trial.
+   *
    * @param detectors the detectors to use
-   * @param isOver whether to abandon the trial; checked after each simulated second
-   * @return empty if it was abandoned
+   * @param shouldAbort whether to abandon the trial; checked after each simulated second
+   * @return empty if the trial was abandoned
    */
-  public Optional<Result> run(Set<BugDetector> detectors, BooleanSupplier isOver)
+  public Optional<Result> run(Set<BugDetector> detectors, BooleanSupplier shouldAbort)
       throws ClusterFailed {
     try {
-      return Optional.of(outcome(detectors, isOver));
+      return Optional.of(runAndCheck(detectors, shouldAbort));
     } catch (RunAbortedException e) {
       return Optional.empty();
     }
   }
 
-  private static void requireTime(BooleanSupplier isOver) {
-    if (isOver.getAsBoolean()) {
+  private static void abortIfRequested(BooleanSupplier shouldAbort) {
+    if (shouldAbort.getAsBoolean()) {
       throw new RunAbortedException();
     }
   }
 
-  private Result outcome(Set<BugDetector> detectors, BooleanSupplier isOver) throws ClusterFailed {
-    long begun = CpuTime.nanos();
+  private Result runAndCheck(Set<BugDetector> detectors, BooleanSupplier shouldAbort)
+      throws ClusterFailed {
+    long startCpuNanos = CpuTime.nanos();
     RunnableTest run = new RunnableTest(test, workload, system);
     Time time = run.newTime();
     SystemUnderTest.Setup setup =
@@ -115,31 +117,46 @@ public record Trial(Test test, Workload workload, SystemUnderTest system) {
     List<Op> history = new ArrayList<>();
     try (Cluster cluster = system.start(setup, time)) {
       RunObservations observed =
-          new Runner(run.plan(cluster), cluster, time, history::add, status -> requireTime(isOver))
+          new Runner(
+                  run.plan(cluster),
+                  cluster,
+                  time,
+                  history::add,
+                  status -> abortIfRequested(shouldAbort))
               .run(run, finalCheck(detectors));
-      History whole = new History(history);
-      Verdict ofHistory = new TimedCheck(Limits.DEFAULT).check(whole, run.checker()).verdict();
-      Outcome ofClients =
+      History fullHistory = new History(history);
+      Verdict historyVerdict =
+          new TimedCheck(Limits.DEFAULT).check(fullHistory, run.checker()).verdict();
+      Outcome clientOutcome =
           observed
               .outcome(false)
               .withHistory(
-                  ofHistory,
-                  ofHistory.validity() == Validity.INVALID ? whole.operations() : List.of());
-      requireTime(isOver);
-      Map<BugDetector, Detection> seen = detections(ofClients, observed, cluster);
-      seen.keySet().retainAll(detectors);
-      Optional<String> doubt = seen.isEmpty() ? doubt(ofClients.verdict()) : Optional.empty();
+                  historyVerdict,
+                  historyVerdict.validity() == Validity.INVALID
+                      ? fullHistory.operations()
+                      : List.of());
+      abortIfRequested(shouldAbort);
+      Map<BugDetector, Detection> byDetector = detections(clientOutcome, observed, cluster);
+      byDetector.keySet().retainAll(detectors);
+      Optional<String> doubt =
+          byDetector.isEmpty() ? doubt(clientOutcome.verdict()) : Optional.empty();
       return new Result(
-          seen, doubt, cluster.flawDeviations(), time.nanos(), CpuTime.nanos() - begun);
+          byDetector,
+          doubt,
+          cluster.flawDeviations(),
+          time.nanos(),
+          CpuTime.nanos() - startCpuNanos);
     } catch (UnexpectedReplyException e) {
-      String what = String.valueOf(e.getMessage());
-      boolean counts = detectors.contains(BugDetector.HISTORY);
+      String message = String.valueOf(e.getMessage());
+      boolean countsAsCatch = detectors.contains(BugDetector.HISTORY);
       return new Result(
-          counts ? Map.of(BugDetector.HISTORY, new Detection(time.nanos(), what)) : Map.of(),
-          counts ? Optional.empty() : Optional.of(what),
+          countsAsCatch
+              ? Map.of(BugDetector.HISTORY, new Detection(time.nanos(), message))
+              : Map.of(),
+          countsAsCatch ? Optional.empty() : Optional.of(message),
           test.deployment().flaws().isEmpty() ? OptionalLong.empty() : OptionalLong.of(1),
           time.nanos(),
-          CpuTime.nanos() - begun);
+          CpuTime.nanos() - startCpuNanos);
     }
   }
 
@@ -152,12 +169,12 @@ public record Trial(Test test, Workload workload, SystemUnderTest system) {
   }
 
   private static Map<BugDetector, Detection> detections(
-      Outcome ofClients, RunObservations observed, Cluster cluster) {
-    long ended = observed.endNanos();
-    Map<BugDetector, Detection> seen = new EnumMap<>(BugDetector.class);
-    if (ofClients.validity() == Validity.INVALID) {
+      Outcome clientOutcome, RunObservations observed, Cluster cluster) {
+    long endNanos = observed.endNanos();
+    Map<BugDetector, Detection> byDetector = new EnumMap<>(BugDetector.class);
+    if (clientOutcome.validity() == Validity.INVALID) {
       String title =
-          ofClients.findings().stream()
+          clientOutcome.findings().stream()
               .filter(Finding::isViolation)
               .map(Finding::check)
               .min(Comparator.naturalOrder())
@@ -165,37 +182,40 @@ public record Trial(Test test, Workload workload, SystemUnderTest system) {
               .map(check -> "the check of " + check.label() + " fails")
               .orElse("the history violates its model");
       List<Finding> violations =
-          ofClients.findings().stream()
+          clientOutcome.findings().stream()
               .filter(Finding::isViolation)
               .sorted(Comparator.comparing(Finding::kind))
               .toList();
-      seen.put(BugDetector.HISTORY, new Detection(ended, title, "", violations));
+      byDetector.put(BugDetector.HISTORY, new Detection(endNanos, title, "", violations));
     }
-    Outcome ofNodes = observed.outcome(true);
+    Outcome nodeOutcome = observed.outcome(true);
     List<String> deaths = observed.result().servers().deaths();
     if (!deaths.isEmpty()) {
-      seen.put(
+      byDetector.put(
           BugDetector.NODE,
           new Detection(
-              cluster.firstDeath().orElse(ended),
+              cluster.firstDeath().orElse(endNanos),
               deaths.getFirst(),
               "",
-              ofNodes.foundBy(RunCheck.NODES)));
+              nodeOutcome.foundBy(RunCheck.NODES)));
     }
     observed
         .livenessFailure()
         .ifPresent(why ->
-            seen.put(
+            byDetector.put(
                 BugDetector.LIVENESS,
-                new Detection(ended, why, "", ofNodes.foundBy(RunCheck.LIVENESS))));
+                new Detection(endNanos, why, "", nodeOutcome.foundBy(RunCheck.LIVENESS))));
     observed
-        .brokenInvariant()
+        .violatedInvariant()
         .ifPresent(it ->
-            seen.put(
+            byDetector.put(
                 BugDetector.INVARIANT,
                 new Detection(
-                    it.nanos(), it.property(), it.what(), ofNodes.foundBy(RunCheck.INVARIANTS))));
-    return seen;
+                    it.nanos(),
+                    it.property(),
+                    it.what(),
+                    nodeOutcome.foundBy(RunCheck.INVARIANTS))));
+    return byDetector;
   }
 
   private static Optional<String> doubt(Verdict verdict) {

@@ -1,6 +1,6 @@
 /**
  * Measures how reliably known bugs are caught, in many simulated runs of each flaw with different
- * workloads, faults and seeds. Imports {@code run} and what stands below it. Read {@link
+ * workloads, faults and seeds. Imports {@code run} and its dependencies. Read {@link
  * minos.hunt.Hunt} first.
  */
 @NullMarked

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Reads and writes JSON trees. */
 public final class JsonTrees {
-  /** The only one, since each takes time to create and learns about classes anew. */
+  /** The only mapper, since each mapper is slow to create and has to introspect classes again. */
   public static final ObjectMapper JSON = new ObjectMapper();
 
   private JsonTrees() {}
@@ -35,27 +35,29 @@ public final class JsonTrees {
     return JSON.readTree(text);
   }
 
-  /** The text of a file: indented, with a line end. */
-  public static String text(JsonNode node) {
+  /** Formats a tree as file content: indented, with a trailing newline. */
+  public static String prettyPrint(JsonNode node) {
     return node.toPrettyString() + "\n";
   }
 
-  /** The elements of an array as texts; empty if it is missing. */
-  public static List<String> texts(JsonNode array) {
+  /** The elements of an array as strings; empty if the array is missing. */
+  public static List<String> strings(JsonNode array) {
     return array.valueStream().map(JsonNode::asText).toList();
   }
 
-  /** The fields of an object as texts, in their order; empty if it is missing. */
-  public static Map<String, String> textFields(JsonNode object) {
+  /** The fields of an object as strings, in their order; empty if the object is missing. */
+  public static Map<String, String> stringFields(JsonNode object) {
     Map<String, String> values = new LinkedHashMap<>();
     object.properties().forEach(entry -> values.put(entry.getKey(), entry.getValue().asText()));
     return values;
   }
 
   /**
-   * @throws IllegalArgumentException if the field is missing or no text
+   * Returns the string in a field.
+   *
+   * @throws IllegalArgumentException if the field is missing or not a string
    */
-  public static String requiredText(JsonNode node, String field) {
+  public static String requiredString(JsonNode node, String field) {
     if (!node.path(field).isTextual()) {
       throw new IllegalArgumentException("missing text field '" + field + "'");
     }
@@ -68,7 +70,8 @@ public final class JsonTrees {
   }
 
   /**
-   * Parses a line of a file that a killed process may have left incomplete; empty if it is no JSON.
+   * Parses a line of a file that a killed process may have left incomplete; empty if it is not
+   * valid JSON.
    */
   public static Optional<JsonNode> tryParse(String text) {
     try {
@@ -79,7 +82,7 @@ public final class JsonTrees {
   }
 
   /** Parses what Minos itself has written. */
-  public static JsonNode parseOwn(String text) {
+  public static JsonNode parseTrusted(String text) {
     return tryParse(text).orElseThrow(() -> new IllegalArgumentException("not JSON: " + text));
   }
 

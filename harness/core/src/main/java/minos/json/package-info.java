@@ -1,4 +1,4 @@
-/** The one JSON mapper, and trees. Imports nothing of Minos. */
+/** The shared JSON mapper, and helpers for JSON trees. Imports no other Minos package. */
 @NullMarked
 package minos.json;
 

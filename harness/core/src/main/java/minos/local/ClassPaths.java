@@ -13,15 +13,15 @@ public final class ClassPaths {
 
   /** The class path with the jars or folders that have these classes, and nothing else. */
   public static String of(Class<?>... classes) throws IOException {
-    Set<String> places = new LinkedHashSet<>();
+    Set<String> locations = new LinkedHashSet<>();
     for (Class<?> type : classes) {
       try {
-        places.add(
+        locations.add(
             Path.of(type.getProtectionDomain().getCodeSource().getLocation().toURI()).toString());
       } catch (URISyntaxException e) {
         throw new IOException("Minos' own classes cannot be found", e);
       }
     }
-    return String.join(File.pathSeparator, places);
+    return String.join(File.pathSeparator, locations);
   }
 }

@@ -1,6 +1,8 @@
 package minos.local;
 
-/** How a program has ended; the exit code is 124, as of timeout(1), if its time was up. */
+/**
+ * The exit code and output of a program. After a timeout the exit code is 124, as with timeout(1).
+ */
 public record CommandResult(int exit, String output) {
   public static final int TIMED_OUT = 124;
   private static final int NOT_EXECUTABLE = 126;
@@ -11,13 +13,13 @@ public record CommandResult(int exit, String output) {
   }
 
   /** Whether the program does not exist, or cannot be executed. */
-  public boolean lacksProgram() {
+  public boolean isProgramMissing() {
     return exit == NOT_EXECUTABLE || exit == NOT_FOUND;
   }
 
   /** Why it failed, in a few words. */
   public String failure() {
-    String said = output.isBlank() ? "" : ": " + output.strip();
-    return (exit == TIMED_OUT ? "timed out" : "failed with exit code " + exit) + said;
+    String outputSuffix = output.isBlank() ? "" : ": " + output.strip();
+    return (exit == TIMED_OUT ? "timed out" : "failed with exit code " + exit) + outputSuffix;
   }
 }

@@ -11,6 +11,8 @@ public final class CommandSplitter {
   private CommandSplitter() {}
 
   /**
+   * Splits a command without backslash escapes.
+   *
    * @throws IllegalArgumentException if a quotation mark is never closed
    */
   public static List<String> of(String command) {
@@ -18,8 +20,11 @@ public final class CommandSplitter {
   }
 
   /**
+   * Splits a command.
+   *
    * @param hasEscapes whether a backslash outside single quotation marks escapes the next character
-   * @param unclosedMessage the error for a quotation mark that is never closed, which follows it
+   * @param unclosedMessage the error message for an unclosed quotation mark; the mark is appended
+   *     to it
    */
   public static List<String> of(String command, boolean hasEscapes, String unclosedMessage) {
     List<String> words = new ArrayList<>();
@@ -27,14 +32,14 @@ public final class CommandSplitter {
     boolean inWord = false;
     char quote = 0;
     for (int at = 0; at < command.length(); at++) {
-      char each = command.charAt(at);
-      boolean separates = quote == 0 && Character.isWhitespace(each);
-      if (hasEscapes && each == '\\' && quote != '\'' && at + 1 < command.length()) {
+      char character = command.charAt(at);
+      boolean separates = quote == 0 && Character.isWhitespace(character);
+      if (hasEscapes && character == '\\' && quote != '\'' && at + 1 < command.length()) {
         word.append(command.charAt(++at));
-      } else if (quote == 0 ? each == '"' || each == '\'' : each == quote) {
-        quote = quote == 0 ? each : 0;
+      } else if (quote == 0 ? character == '"' || character == '\'' : character == quote) {
+        quote = quote == 0 ? character : 0;
       } else if (!separates) {
-        word.append(each);
+        word.append(character);
       } else if (inWord) {
         words.add(word.toString());
         word.setLength(0);

@@ -26,23 +26,23 @@ public final class DebianMirror {
    * @param uris the output of {@code apt-get --print-uris update}
    * @param origins lines in the {@link #ORIGIN_FORMAT}
    */
-  public static Optional<String> among(List<String> uris, List<String> origins) {
+  public static Optional<String> find(List<String> uris, List<String> origins) {
     List<String> sources =
         uris.stream()
             .map(RELEASE::matcher)
             .filter(Matcher::matches)
             .map(line -> line.group(1))
             .toList();
-    List<String> unknown =
+    List<String> withoutOrigin =
         sources.stream()
             .filter(source -> origins.stream().noneMatch(line -> line.startsWith(source + " ")))
             .toList();
     return sources.stream()
         .filter(source -> origins.contains(source + " Debian"))
         .findFirst()
-        .or(() -> unknown.stream().filter(source -> hasUpdates(source, uris)).findFirst())
-        .or(() -> unknown.stream().filter(source -> source.endsWith("/debian/")).findFirst())
-        .or(() -> unknown.stream().findFirst());
+        .or(() -> withoutOrigin.stream().filter(source -> hasUpdates(source, uris)).findFirst())
+        .or(() -> withoutOrigin.stream().filter(source -> source.endsWith("/debian/")).findFirst())
+        .or(() -> withoutOrigin.stream().findFirst());
   }
 
   private static boolean hasUpdates(String source, List<String> uris) {

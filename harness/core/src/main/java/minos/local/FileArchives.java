@@ -12,16 +12,15 @@ import java.util.stream.Stream;
 
 /** Packs files of this machine for another one, with tar. */
 public final class FileArchives {
-  private static final Duration LIMIT = Duration.ofMinutes(15);
+  private static final Duration TAR_TIMEOUT = Duration.ofMinutes(15);
   private static final long BYTES_MAX = 2L << 30;
 
   private FileArchives() {}
 
   /**
-   * The names in the folder of a project, but for results and hidden files other than {@code
-   * .minos}.
+   * The entries of a project folder, except for results and hidden files other than {@code .minos}.
    *
-   * @throws IOException if they have more than 2 GB
+   * @throws IOException if their total size exceeds 2 GB
    */
   public static List<String> projectFiles(Path folder) throws IOException {
     List<String> names =
@@ -47,23 +46,27 @@ public final class FileArchives {
   }
 
   /**
-   * @param files and folders, relative to the folder
+   * Creates a tar archive.
+   *
+   * @param files the files and folders to pack, relative to {@code folder}
    */
   public static void pack(Path folder, List<String> files, Path archive) throws IOException {
-    require(
+    requireSuccess(
         LocalProgram.of("tar", "-cf", archive.toString(), "--null", "-T", "-")
-            .in(folder)
-            .run(LIMIT, files.stream().map(file -> file + "\0").collect(Collectors.joining())));
+            .inFolder(folder)
+            .run(
+                TAR_TIMEOUT,
+                files.stream().map(file -> file + "\0").collect(Collectors.joining())));
   }
 
   public static void unpack(Path archive, Path folder) throws IOException {
-    require(
+    requireSuccess(
         LocalProgram.of("tar", "-xf", archive.toString(), "--no-same-owner")
-            .in(Files.createDirectories(folder))
-            .run(LIMIT));
+            .inFolder(Files.createDirectories(folder))
+            .run(TAR_TIMEOUT));
   }
 
-  private static void require(CommandResult tar) throws IOException {
+  private static void requireSuccess(CommandResult tar) throws IOException {
     if (!tar.succeeded()) {
       throw new IOException("tar " + tar.failure());
     }

@@ -29,7 +29,10 @@ public final class Folders {
     deleteUnless(folder, file -> false);
   }
 
-  /** Deletes everything except these files, and these folders themselves. */
+  /**
+   * Deletes everything except the paths that the predicate keeps. Keeping a folder does not keep
+   * its contents.
+   */
   public static void deleteUnless(Path folder, Predicate<Path> isKept) throws IOException {
     if (Files.exists(folder, LinkOption.NOFOLLOW_LINKS)) {
       try (Stream<Path> files = Files.walk(folder)) {
@@ -47,11 +50,11 @@ public final class Folders {
     try {
       delete(folder);
     } catch (IOException e) {
-      // Others empty the folder of temporary files, too.
+      // Other programs clean up the temporary folder, too.
     }
   }
 
-  /** The folder of Minos in the cache of this user, as the XDG specification has it. */
+  /** Minos's folder in this user's cache, as defined by the XDG specification. */
   public static Path userCache(Map<String, String> environment) {
     String cache = environment.getOrDefault("XDG_CACHE_HOME", "");
     return (cache.isEmpty() ? Path.of(System.getProperty("user.home"), ".cache") : Path.of(cache))

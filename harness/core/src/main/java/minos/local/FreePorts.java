@@ -19,7 +19,7 @@ public final class FreePorts {
    */
   private static int next = FIRST + (int) (ProcessHandle.current().pid() * 61 % (LAST - FIRST));
 
-  /** Ports that the counter passes over once. */
+  /** Ports that the counter skips once. */
   private static final Set<Integer> RESERVED = new HashSet<>();
 
   private FreePorts() {}
@@ -30,7 +30,7 @@ public final class FreePorts {
     return port > 0 && port <= Character.MAX_VALUE && isFree(port);
   }
 
-  /** Returns a free port; the same one again only after all others. */
+  /** Returns a free port; a port is reused only after all others have been tried. */
   public static synchronized int find() throws IOException {
     for (int tried = FIRST; tried < LAST; tried++) {
       int port = next;

@@ -23,9 +23,9 @@ import java.util.stream.Stream;
  * @param folder its working directory
  * @param environment variables in addition to those of Minos
  */
-public record LocalProgram(List<String> words, Path folder, Map<String, String> environment) {
-  /** The words before a program that give it a new session; macOS has perl, but no setsid. */
-  private static final List<String> NEW_SESSION =
+public record LocalProgram(List<String> commandLine, Path folder, Map<String, String> environment) {
+  /** The command prefix that starts a program in a new session; macOS has perl, but no setsid. */
+  private static final List<String> NEW_SESSION_PREFIX =
       find("setsid")
           .map(setsid -> List.of(setsid.toString()))
           .or(() ->
@@ -38,12 +38,12 @@ public record LocalProgram(List<String> words, Path folder, Map<String, String> 
                           "setsid; exec {$ARGV[0]} @ARGV; exit 127")))
           .orElse(List.of());
 
-  public static LocalProgram of(String... words) {
-    return of(List.of(words));
+  public static LocalProgram of(String... commandLine) {
+    return of(List.of(commandLine));
   }
 
-  public static LocalProgram of(List<String> words) {
-    return new LocalProgram(words, Path.of(""), Map.of());
+  public static LocalProgram of(List<String> commandLine) {
+    return new LocalProgram(commandLine, Path.of(""), Map.of());
   }
 
   /** The Java that runs Minos. */
@@ -66,27 +66,27 @@ public record LocalProgram(List<String> words, Path folder, Map<String, String> 
         .findFirst();
   }
 
-  public LocalProgram in(Path other) {
-    return new LocalProgram(words, other, environment);
+  public LocalProgram inFolder(Path other) {
+    return new LocalProgram(commandLine, other, environment);
   }
 
-  public LocalProgram with(String variable, String value) {
-    return with(Map.of(variable, value));
+  public LocalProgram withEnvironment(String variable, String value) {
+    return withEnvironment(Map.of(variable, value));
   }
 
-  public LocalProgram with(Map<String, String> variables) {
+  public LocalProgram withEnvironment(Map<String, String> variables) {
     Map<String, String> all = new TreeMap<>(environment);
     all.putAll(variables);
-    return new LocalProgram(words, folder, all);
+    return new LocalProgram(commandLine, folder, all);
   }
 
-  public LocalProgram and(String... more) {
-    return and(List.of(more));
+  public LocalProgram withArguments(String... more) {
+    return withArguments(List.of(more));
   }
 
-  public LocalProgram and(List<String> more) {
+  public LocalProgram withArguments(List<String> more) {
     return new LocalProgram(
-        Stream.concat(words.stream(), more.stream()).toList(), folder, environment);
+        Stream.concat(commandLine.stream(), more.stream()).toList(), folder, environment);
   }
 
   /**
@@ -95,23 +95,24 @@ public record LocalProgram(List<String> words, Path folder, Map<String, String> 
    * handlers of their own.
    */
   public LocalProgram detached() {
-    return new LocalProgram(NEW_SESSION, folder, environment).and(words);
+    return new LocalProgram(NEW_SESSION_PREFIX, folder, environment).withArguments(commandLine);
   }
 
-  /** For callers that choose where its streams go. */
+  /** Returns a process builder, for callers that redirect the streams themselves. */
   public ProcessBuilder builder() {
-    ProcessBuilder builder = new ProcessBuilder(words).directory(folder.toAbsolutePath().toFile());
+    ProcessBuilder builder =
+        new ProcessBuilder(commandLine).directory(folder.toAbsolutePath().toFile());
     builder.environment().putAll(environment);
     return builder;
   }
 
-  /** Starts it; its errors are part of its output. */
+  /** Starts the program, with stderr merged into stdout. */
   public Process start() throws IOException {
     return builder().redirectErrorStream(true).start();
   }
 
-  /** Starts it without input; its output and errors are appended to a file. */
-  public Process startInto(Path log) throws IOException {
+  /** Starts the program without input; stdout and stderr are appended to a file. */
+  public Process startWithLog(Path log) throws IOException {
     Process process =
         builder()
             .redirectErrorStream(true)
@@ -121,12 +122,12 @@ public record LocalProgram(List<String> words, Path folder, Map<String, String> 
     return process;
   }
 
-  /** Runs it to its end; after the limit, kills it with its descendants. */
-  public CommandResult run(Duration limit) {
-    return run(limit, "");
+  /** Runs the program to completion; on timeout, kills it and its descendants. */
+  public CommandResult run(Duration timeout) {
+    return run(timeout, "");
   }
 
-  public CommandResult run(Duration limit, String input) {
+  public CommandResult run(Duration timeout, String input) {
     try {
       Process process = start();
       CompletableFuture<String> output = drain(process.getInputStream());
@@ -135,7 +136,7 @@ public record LocalProgram(List<String> words, Path folder, Map<String, String> 
       } catch (IOException e) {
         // It exited without reading its input; its exit code tells why.
       }
-      int exit = await(process, limit);
+      int exit = await(process, timeout);
       return new CommandResult(exit, output.join());
     } catch (IOException e) {
       return new CommandResult(CommandResult.NOT_FOUND, String.valueOf(e.getMessage()));
@@ -143,11 +144,13 @@ public record LocalProgram(List<String> words, Path folder, Map<String, String> 
   }
 
   /**
-   * Runs it like {@link #run}, with files of any content as its input and output.
+   * Runs the program like {@link #run}, with stdin and stdout redirected to files, which may be
+   * binary.
    *
-   * @return its errors as the output
+   * @return a result whose output is the program's stderr
    */
-  public CommandResult transfer(Duration limit, Optional<Path> input, Optional<Path> output) {
+  public CommandResult runRedirected(
+      Duration timeout, Optional<Path> input, Optional<Path> output) {
     try {
       ProcessBuilder builder = builder();
       input.ifPresent(file -> builder.redirectInput(file.toFile()));
@@ -158,21 +161,21 @@ public record LocalProgram(List<String> words, Path folder, Map<String, String> 
       Process process = builder.start();
       process.getOutputStream().close();
       CompletableFuture<String> errors = drain(process.getErrorStream());
-      return new CommandResult(await(process, limit), errors.join());
+      return new CommandResult(await(process, timeout), errors.join());
     } catch (IOException e) {
       return new CommandResult(CommandResult.NOT_FOUND, String.valueOf(e.getMessage()));
     }
   }
 
-  /** Runs it like {@link #run}, but appends its command and its output to a file. */
-  public CommandResult runInto(Duration limit, Path log) {
+  /** Runs the program like {@link #run}, but appends the command and its output to a file. */
+  public CommandResult runWithLog(Duration timeout, Path log) {
     try {
       Files.writeString(
           log,
-          "\n$ " + String.join(" ", words) + "\n",
+          "\n$ " + String.join(" ", commandLine) + "\n",
           StandardOpenOption.CREATE,
           StandardOpenOption.APPEND);
-      return new CommandResult(await(startInto(log), limit), "");
+      return new CommandResult(await(startWithLog(log), timeout), "");
     } catch (IOException e) {
       return new CommandResult(CommandResult.NOT_FOUND, String.valueOf(e.getMessage()));
     }
@@ -190,9 +193,9 @@ public record LocalProgram(List<String> words, Path folder, Map<String, String> 
     }
   }
 
-  private static int await(Process process, Duration limit) {
+  private static int await(Process process, Duration timeout) {
     try {
-      if (process.waitFor(limit.toMillis(), TimeUnit.MILLISECONDS)) {
+      if (process.waitFor(timeout.toMillis(), TimeUnit.MILLISECONDS)) {
         return process.exitValue();
       }
     } catch (InterruptedException e) {
@@ -204,7 +207,7 @@ public record LocalProgram(List<String> words, Path folder, Map<String, String> 
 
   /** Kills a process with its descendants, without waiting. */
   public static void kill(Process process) {
-    if (process.isAlive()) { // the search reads all processes of the machine
+    if (process.isAlive()) { // finding descendants scans all processes of the machine
       process.descendants().forEach(ProcessHandle::destroyForcibly);
     }
     process.destroyForcibly();

@@ -7,20 +7,21 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * Tells this machine from others that share a Docker engine or a Kubernetes cluster with it. Host
- * names do not: CI runners and clones of a virtual machine have equal ones, and equal files.
+ * Distinguishes this machine from others that share a Docker engine or a Kubernetes cluster with
+ * it. Host names are not enough: CI runners and cloned virtual machines have the same host names
+ * and the same files.
  *
- * @param boot changes whenever the machine boots
- * @param processes the namespace of its process ids, in which containers differ
- * @param boots a folder with a file for each boot in which this user has run Minos
+ * @param bootId an id that changes whenever the machine boots
+ * @param pidNamespace the PID namespace, which differs between containers
+ * @param bootsFolder a folder with a file for each boot in which this user has run Minos
  */
-record MachineIdentity(String host, String boot, String processes, Path boots) {
+record MachineIdentity(String host, String bootId, String pidNamespace, Path bootsFolder) {
   private static final int BOOT_DIGITS = 12;
 
   static final MachineIdentity CURRENT = detect();
 
   private static MachineIdentity detect() {
-    Optional<String> boot =
+    Optional<String> bootId =
         read("/proc/sys/kernel/random/boot_id")
             .or(MachineIdentity::bootOfMacOs)
             .map(id -> id.replace("-", ""))
@@ -29,11 +30,11 @@ record MachineIdentity(String host, String boot, String processes, Path boots) {
     MachineIdentity identity =
         new MachineIdentity(
             read("/proc/sys/kernel/hostname").orElse("localhost"),
-            // If it is unknown, no other process is ever taken for one of this machine.
-            boot.orElseGet(() -> String.valueOf(UniqueNumber.next())),
+            // If the boot id is unknown, no other process is ever attributed to this machine.
+            bootId.orElseGet(() -> String.valueOf(UniqueNumber.next())),
             processNamespace(),
             Folders.userCache(System.getenv()).resolve("boots"));
-    boot.ifPresent(any -> identity.remember());
+    bootId.ifPresent(any -> identity.recordBoot());
     return identity;
   }
 
@@ -61,17 +62,17 @@ record MachineIdentity(String host, String boot, String processes, Path boots) {
     }
   }
 
-  /** Equal for two processes only if each can see whether the other one lives. */
+  /** A name that two processes share only if each can see whether the other is alive. */
   String name() {
-    return String.join("_", host, boot, processes);
+    return String.join("_", host, bootId, pidNamespace);
   }
 
   /** Notes this boot for {@link #hasRebootedSince}. */
-  void remember() {
+  void recordBoot() {
     try {
-      Files.write(Files.createDirectories(boots).resolve(host + "_" + boot), new byte[0]);
+      Files.write(Files.createDirectories(bootsFolder).resolve(host + "_" + bootId), new byte[0]);
     } catch (IOException e) {
-      // What a run leaves behind in this boot is then not removed after the next one.
+      // Leftovers of runs in this boot are then not removed after a reboot.
     }
   }
 
@@ -80,7 +81,7 @@ record MachineIdentity(String host, String boot, String processes, Path boots) {
     String earlier = name.replaceFirst("_\\d+$", "");
     return earlier.startsWith(host + "_")
         && earlier.substring(host.length()).matches("_\\p{XDigit}+")
-        && !earlier.equals(host + "_" + boot)
-        && Files.exists(boots.resolve(earlier));
+        && !earlier.equals(host + "_" + bootId)
+        && Files.exists(bootsFolder.resolve(earlier));
   }
 }

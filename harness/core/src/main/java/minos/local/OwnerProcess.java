@@ -11,17 +11,17 @@ import java.util.Optional;
  * than the process. Identified by process id, start time, since ids are reused, and machine, since
  * several may share a Docker engine.
  *
- * @param started start time in units of the operating system: on Linux clock ticks since boot,
+ * @param startTime start time in units of the operating system: on Linux clock ticks since boot,
  *     which do not change when a clock is set
  * @param machine see {@link MachineIdentity#name}
  */
-public record OwnerProcess(long pid, long started, String machine) {
+public record OwnerProcess(long pid, long startTime, String machine) {
   private static final int START_FIELD = 22;
 
   /** Returns this process. */
   public static OwnerProcess self() {
     long pid = ProcessHandle.current().pid();
-    return new OwnerProcess(pid, started(pid).orElse(0L), MachineIdentity.CURRENT.name());
+    return new OwnerProcess(pid, startTime(pid).orElse(0L), MachineIdentity.CURRENT.name());
   }
 
   /** Parses a {@link #label()}; empty for anything else. */
@@ -38,17 +38,17 @@ public record OwnerProcess(long pid, long started, String machine) {
 
   /** The owner as one word, which {@link #parse} can read. */
   public String label() {
-    return pid + "@" + started + "@" + machine;
+    return pid + "@" + startTime + "@" + machine;
   }
 
   /** Whether the process has certainly ended; always false for another machine. */
   public boolean isGone() {
     return machine.equals(MachineIdentity.CURRENT.name())
-        ? started(pid).filter(start -> start == started).isEmpty()
+        ? startTime(pid).filter(start -> start == startTime).isEmpty()
         : MachineIdentity.CURRENT.hasRebootedSince(machine);
   }
 
-  private static Optional<Long> started(long pid) {
+  private static Optional<Long> startTime(long pid) {
     try {
       String stat = Files.readString(Path.of("/proc/" + pid + "/stat"));
       // The second field, the command in parentheses, may itself hold spaces and parentheses.

@@ -18,11 +18,13 @@ import org.jspecify.annotations.Nullable;
  * kills the groups when Minos ends, however it ends.
  */
 public final class ProcessGroups {
-  /** These need the terminal for their credentials, and the watchdog could not kill them. */
+  /**
+   * These commands need the terminal to ask for credentials, and the watchdog could not kill them.
+   */
   private static final Pattern CHANGES_USER = Pattern.compile("\\b(sudo|su|doas|pkexec)\\s");
 
   /** Reads which groups begin and end, and kills those that are left at the end of its input. */
-  private static final String SCRIPT =
+  private static final String WATCHDOG_SCRIPT =
       """
       trap '' HUP INT TERM
       groups=' '
@@ -46,7 +48,7 @@ public final class ProcessGroups {
     try {
       if (watchdog == null) {
         watchdog =
-            LocalProgram.of("sh", "-c", SCRIPT, "minos-groups")
+            LocalProgram.of("sh", "-c", WATCHDOG_SCRIPT, "minos-groups")
                 .detached()
                 .builder()
                 .redirectOutput(ProcessBuilder.Redirect.DISCARD)
@@ -60,8 +62,8 @@ public final class ProcessGroups {
   }
 
   /**
-   * For the end of Minos. Java delays its exit by 300 ms while a thread waits for a process, such
-   * as the watchdog.
+   * Ends the watchdog and all groups before Minos exits. Java delays its exit by 300 ms while a
+   * thread waits for a process, such as the watchdog.
    */
   public static synchronized void endAll() {
     try {
@@ -78,32 +80,35 @@ public final class ProcessGroups {
   }
 
   /**
-   * @param streams chooses where the streams of the program go
+   * Starts a program, in its own process group if possible.
+   *
+   * @param streams sets up the redirection of the program's streams
    */
   public static Process start(LocalProgram program, UnaryOperator<ProcessBuilder> streams)
       throws IOException {
-    List<String> words = new ArrayList<>(program.words());
+    List<String> commandLine = new ArrayList<>(program.commandLine());
     // A program that cannot start must fail with an exception, not with an exit code of setsid.
     Optional<File> executable =
-        ScriptInterpreter.find(words.getFirst(), program.folder().toAbsolutePath().toFile())
-            .filter(file -> file.canExecute() && ScriptInterpreter.missing(program).isEmpty());
+        ScriptInterpreter.find(commandLine.getFirst(), program.folder().toAbsolutePath().toFile())
+            .filter(
+                file -> file.canExecute() && ScriptInterpreter.describeMissing(program).isEmpty());
     if (executable.isEmpty()
         || !ensureWatchdog()
-        || CHANGES_USER.matcher(String.join(" ", words)).find()) {
+        || CHANGES_USER.matcher(String.join(" ", commandLine)).find()) {
       return streams.apply(program.builder()).start();
     }
     if (program.environment().containsKey("PATH")) {
-      words.set(0, executable.get().toString()); // setsid would search that PATH
+      commandLine.set(0, executable.get().toString()); // setsid would search that PATH
     }
     LocalProgram detached =
-        new LocalProgram(words, program.folder(), program.environment()).detached();
+        new LocalProgram(commandLine, program.folder(), program.environment()).detached();
     Process process = streams.apply(detached.builder()).start();
-    report("began", process);
-    var unused = process.onExit().thenRun(() -> report("ended", process));
+    notifyWatchdog("began", process);
+    var unused = process.onExit().thenRun(() -> notifyWatchdog("ended", process));
     return process;
   }
 
-  private static synchronized void report(String event, Process process) {
+  private static synchronized void notifyWatchdog(String event, Process process) {
     try {
       OutputStream input = Objects.requireNonNull(watchdog).getOutputStream();
       input.write((event + " " + process.pid() + "\n").getBytes(StandardCharsets.US_ASCII));

@@ -12,24 +12,24 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * Finds out whether the interpreter of a script is missing, which the operating system reports as
- * if the script itself were.
+ * Detects a missing script interpreter, which the operating system reports as if the script itself
+ * were missing.
  */
 public final class ScriptInterpreter {
-  /** As for the kernel, a carriage return belongs to the name. */
-  private static final Pattern FIRST_LINE = Pattern.compile("#![ \\t]*([^ \\t\\n]+)");
+  /** Like the kernel, treats a carriage return as part of the interpreter's name. */
+  private static final Pattern SHEBANG = Pattern.compile("#![ \\t]*([^ \\t\\n]+)");
 
   private static final int FIRST_LINE_BYTES = 256;
 
   private ScriptInterpreter() {}
 
   /** Why the command cannot be started, in one line; empty unless its interpreter is missing. */
-  public static Optional<String> missing(LocalProgram command) {
-    String program = command.words().getFirst();
+  public static Optional<String> describeMissing(LocalProgram command) {
+    String program = command.commandLine().getFirst();
     File folder = command.folder().toAbsolutePath().toFile();
     return find(program, folder)
-        .flatMap(ScriptInterpreter::of)
-        .filter(interpreter -> !in(folder, interpreter).exists())
+        .flatMap(ScriptInterpreter::readInterpreter)
+        .filter(interpreter -> !resolve(folder, interpreter).exists())
         .map(interpreter -> message(program, interpreter));
   }
 
@@ -44,28 +44,27 @@ public final class ScriptInterpreter {
   /** Finds the file of a program as Java does: on the PATH of Minos. */
   static Optional<File> find(String program, File folder) {
     if (program.contains("/")) {
-      return Optional.of(in(folder, program)).filter(File::isFile);
+      return Optional.of(resolve(folder, program)).filter(File::isFile);
     }
     String path = Objects.requireNonNullElse(System.getenv("PATH"), "");
     return Stream.of(path.split(File.pathSeparator, -1))
-        .map(place -> new File(in(folder, place), program))
+        .map(place -> new File(resolve(folder, place), program))
         .filter(file -> file.isFile() && file.canExecute())
         .findFirst();
   }
 
-  private static File in(File folder, String name) {
+  private static File resolve(File folder, String name) {
     File file = new File(name);
     return file.isAbsolute() ? file : new File(folder, name);
   }
 
-  private static Optional<String> of(File script) {
+  private static Optional<String> readInterpreter(File script) {
     try (InputStream bytes = new FileInputStream(script)) {
       Matcher line =
-          FIRST_LINE.matcher(
-              new String(bytes.readNBytes(FIRST_LINE_BYTES), StandardCharsets.UTF_8));
+          SHEBANG.matcher(new String(bytes.readNBytes(FIRST_LINE_BYTES), StandardCharsets.UTF_8));
       return line.lookingAt() ? Optional.of(line.group(1)) : Optional.empty();
     } catch (IOException e) {
-      return Optional.empty(); // The error of the start is all that is known.
+      return Optional.empty(); // Nothing can be added to the error from starting the program.
     }
   }
 }

@@ -4,18 +4,21 @@ import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/** Writes texts so that a shell takes them as they are. */
+/** Quotes strings so that a shell takes them literally. */
 public final class ShellText {
-  private static final Pattern PLAIN = Pattern.compile("[A-Za-z0-9_@%+=:,./-]+");
+  private static final Pattern SAFE_UNQUOTED = Pattern.compile("[A-Za-z0-9_@%+=:,./-]+");
 
   private ShellText() {}
 
-  /** Uses no backslashes, which {@link CommandSplitter} does not know. */
-  public static String word(String text) {
-    return PLAIN.matcher(text).matches() ? text : "'" + text.replace("'", "'\"'\"'") + "'";
+  /**
+   * Quotes one argument if necessary. Uses no backslashes, which {@link CommandSplitter} does not
+   * interpret by default.
+   */
+  public static String quote(String text) {
+    return SAFE_UNQUOTED.matcher(text).matches() ? text : "'" + text.replace("'", "'\"'\"'") + "'";
   }
 
-  public static String words(List<String> words) {
-    return words.stream().map(ShellText::word).collect(Collectors.joining(" "));
+  public static String quoteAll(List<String> words) {
+    return words.stream().map(ShellText::quote).collect(Collectors.joining(" "));
   }
 }

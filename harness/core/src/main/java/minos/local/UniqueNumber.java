@@ -2,7 +2,9 @@ package minos.local;
 
 import java.security.SecureRandom;
 
-/** Tells the things of one run from those of all others, also of runs with the same seed. */
+/**
+ * Random numbers that distinguish the resources of different runs, even of runs with the same seed.
+ */
 public final class UniqueNumber {
   private static final SecureRandom RANDOM = new SecureRandom();
 

@@ -20,7 +20,9 @@ import org.slf4j.spi.SLF4JServiceProvider;
  * project keeps its own back end.
  */
 public final class LibraryLogProvider implements SLF4JServiceProvider {
-  /** Their errors reach the user as exceptions, and all else is noise. */
+  /**
+   * Errors of these libraries reach the user as exceptions, and the rest of their logging is noise.
+   */
   private static final List<String> SILENCED =
       List.of("org.testcontainers", "com.github.dockerjava", "tc.");
 

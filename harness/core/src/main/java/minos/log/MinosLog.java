@@ -13,8 +13,8 @@ import org.slf4j.helpers.MessageFormatter;
  * written with its stack trace.
  */
 public record MinosLog(String name) {
-  public static MinosLog of(Class<?> writer) {
-    return new MinosLog(writer.getName());
+  public static MinosLog of(Class<?> owner) {
+    return new MinosLog(owner.getName());
   }
 
   public void info(String format, @Nullable Object... arguments) {

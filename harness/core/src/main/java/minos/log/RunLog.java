@@ -19,10 +19,13 @@ import org.jspecify.annotations.Nullable;
 public final class RunLog implements AutoCloseable {
   private static final DateTimeFormatter TIME =
       DateTimeFormatter.ofPattern("yyyy-MM-dd'T'HH:mm:ss.SSS").withZone(ZoneId.systemDefault());
-  private static final List<RunLog> OPEN = new CopyOnWriteArrayList<>();
+  private static final List<RunLog> OPEN_LOGS = new CopyOnWriteArrayList<>();
 
-  /** Runs execute in parallel. Lines of threads that no open run has started go to all logs. */
-  private static final ThreadLocal<@Nullable RunLog> OF_THREAD = new InheritableThreadLocal<>();
+  /**
+   * The log of the current thread's run, since runs execute in parallel. Lines from threads that
+   * belong to no open run go to all logs.
+   */
+  private static final ThreadLocal<@Nullable RunLog> THREAD_LOG = new InheritableThreadLocal<>();
 
   private final Writer file;
 
@@ -33,8 +36,8 @@ public final class RunLog implements AutoCloseable {
   /** Begins the log of the run on the calling thread, which must also close it. */
   public static RunLog open(Path file) throws IOException {
     RunLog log = new RunLog(Files.newBufferedWriter(file));
-    OF_THREAD.set(log);
-    OPEN.add(log);
+    THREAD_LOG.set(log);
+    OPEN_LOGS.add(log);
     return log;
   }
 
@@ -44,29 +47,31 @@ public final class RunLog implements AutoCloseable {
   }
 
   static boolean isAnyOpen() {
-    return !OPEN.isEmpty();
+    return !OPEN_LOGS.isEmpty();
   }
 
-  static void write(String level, String writer, String message, @Nullable Throwable cause) {
-    write(level, writer, message, cause, true);
+  static void write(String level, String loggerName, String message, @Nullable Throwable cause) {
+    write(level, loggerName, message, cause, true);
   }
 
   /**
+   * Writes an entry to the current thread's log, or to all open logs if it has none.
+   *
    * @param flushes false for libraries, which may log thousands of lines in a simulated second
    */
   static void write(
-      String level, String writer, String message, @Nullable Throwable cause, boolean flushes) {
+      String level, String loggerName, String message, @Nullable Throwable cause, boolean flushes) {
     if (!isAnyOpen()) {
       return;
     }
     StringWriter text = new StringWriter();
     TIME.formatTo(WallClock.now(), text);
-    text.append(" " + level + " ".repeat(6 - level.length()) + writer + " " + message + "\n");
+    text.append(" " + level + " ".repeat(6 - level.length()) + loggerName + " " + message + "\n");
     if (cause != null) {
       cause.printStackTrace(new PrintWriter(text));
     }
-    RunLog own = OF_THREAD.get();
-    (own == null || !OPEN.contains(own) ? OPEN : List.of(own))
+    RunLog threadLog = THREAD_LOG.get();
+    (threadLog == null || !OPEN_LOGS.contains(threadLog) ? OPEN_LOGS : List.of(threadLog))
         .forEach(log -> log.append(text.toString(), flushes));
   }
 
@@ -77,18 +82,18 @@ public final class RunLog implements AutoCloseable {
         file.flush();
       }
     } catch (IOException e) {
-      // The run has ended, or the disk is full, which the run notices by its history.
+      // The run has ended, or the disk is full, which the run notices when it writes its history.
     }
   }
 
   @Override
   public synchronized void close() {
-    OF_THREAD.remove();
-    OPEN.remove(this);
+    THREAD_LOG.remove();
+    OPEN_LOGS.remove(this);
     try {
       file.close();
     } catch (IOException e) {
-      // The disk is full, which the run notices by its other files.
+      // The disk is full, which the run notices when it writes its other files.
     }
   }
 }

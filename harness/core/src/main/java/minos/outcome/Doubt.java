@@ -4,20 +4,25 @@ import java.util.List;
 import minos.check.proof.Reason;
 import minos.check.proof.Reasons;
 
-/** A reason why a pass would mean less; it makes the run unknown. */
+/** A reason not to trust a pass; it makes the verdict of the run unknown. */
 public record Doubt(RunCheck check, Rank rank, Reason reason) {
-  /** Its place among causes and consequences; doubts are printed in this order. */
+  /** Whether a doubt is a cause or a consequence; doubts are printed in this order. */
   public enum Rank {
-    /** It kept the run from testing, as when no write succeeds. */
+    /** The problem kept the run from testing anything, as when no write succeeds. */
     CAUSE,
     INDEPENDENT,
-    /** Something had no turn or no effect, which any cause, a crash or a hang explains. */
+    /**
+     * Something was not scheduled or had no effect; any {@link #CAUSE}, crash or hang explains
+     * that.
+     */
     CONSEQUENCE,
-    /** It may explain other doubts, but no violation. */
+    /** The doubt may explain other doubts, but not a violation. */
     HINT
   }
 
   public static List<Doubt> of(RunCheck check, Rank rank, List<String> sentences) {
-    return Reasons.in(sentences).stream().map(reason -> new Doubt(check, rank, reason)).toList();
+    return Reasons.unwrap(sentences).stream()
+        .map(reason -> new Doubt(check, rank, reason))
+        .toList();
   }
 }

@@ -14,8 +14,8 @@ import minos.outcome.stack.Signature;
 /**
  * Something that is wrong with the store.
  *
- * @param isViolation whether it makes the run invalid. A crash or a hang makes it only unknown,
- *     unless the user has ruled them out
+ * @param isViolation whether the finding makes the run invalid. A crash or a hang only makes the
+ *     run unknown, unless the user has forbidden them
  * @param reasons whole sentences, at least one
  */
 public record Finding(
@@ -24,7 +24,7 @@ public record Finding(
     List<Reason> reasons,
     Signature signature,
     Evidence evidence) {
-  /** The most telling first. */
+  /** The kinds of findings, the most significant first. */
   public enum Kind {
     CONTRADICTION,
     CRASH,
@@ -32,16 +32,16 @@ public record Finding(
     HANG,
     UNAVAILABILITY;
 
-    public String words() {
+    public String displayName() {
       return name().toLowerCase(Locale.ROOT).replace('_', ' ');
     }
   }
 
   /**
-   * What shows it, beside its reasons.
+   * The evidence for a finding, in addition to its reasons.
    *
-   * @param nanos since the run began
-   * @param report what servers have printed, such as a stack trace; may be empty
+   * @param nanos time since the run began
+   * @param report server output, such as a stack trace; may be empty
    */
   public record Evidence(
       Optional<String> node,
@@ -57,22 +57,22 @@ public record Finding(
     }
   }
 
-  /** Creates one that only its check identifies. */
+  /** Creates a finding whose signature depends only on its check. */
   public static Finding of(RunCheck check, boolean isViolation, List<String> sentences) {
     String name =
         StoreFailure.foundBy(check)
-            .map(StoreFailure::words)
+            .map(StoreFailure::displayName)
             .orElse("failed check of " + check.label());
     return new Finding(
         check,
         isViolation,
-        Reasons.in(sentences),
+        Reasons.unwrap(sentences),
         new Signature(name, List.of()),
         Evidence.of(Optional.empty()));
   }
 
   public Kind kind() {
-    return check.finds().orElseThrow();
+    return check.findingKind().orElseThrow();
   }
 
   public String fingerprint() {
@@ -87,12 +87,15 @@ public record Finding(
     return kind() == Kind.CONTRADICTION ? Symptoms.classOf(signature) : signature;
   }
 
-  /** Such as {@code crash 3f2a91c0: KeyError: N, in apply, recover}. */
+  /** A one-line title, such as {@code crash 3f2a91c0: KeyError: N, in apply, recover}. */
   public String title() {
-    return "%s %s: %s".formatted(kind().words(), fingerprint(), signature.inWords());
+    return "%s %s: %s".formatted(kind().displayName(), fingerprint(), signature.describe());
   }
 
-  /** Its first reason; for one of several contradictions, the one about itself. */
+  /**
+   * Describes this finding's counterexample in the history, if it has one; otherwise returns the
+   * first reason.
+   */
   public String sentence() {
     return evidence
         .counterexample()
@@ -101,8 +104,8 @@ public record Finding(
         .orElseGet(() -> reasons.getFirst().toString());
   }
 
-  public Finding with(Signature other, Evidence shown) {
-    return new Finding(check, isViolation, reasons, other, shown);
+  public Finding with(Signature other, Evidence newEvidence) {
+    return new Finding(check, isViolation, reasons, other, newEvidence);
   }
 
   public Finding with(ErrorReport report) {
@@ -111,13 +114,16 @@ public record Finding(
         new Evidence(evidence.node(), evidence.nanos(), report.text(), evidence.counterexample()));
   }
 
-  /** Whether another finding is the same bug, as far as this one is identified. */
+  /**
+   * Whether another finding is the same bug: by signature if this finding has a specific one,
+   * otherwise by check.
+   */
   public boolean matches(Finding other) {
-    return isIdentified() ? signature.equals(other.signature) : check == other.check;
+    return hasSpecificSignature() ? signature.equals(other.signature) : check == other.check;
   }
 
-  /** Whether more is known of it than the check that has found it. */
-  public boolean isIdentified() {
+  /** Whether the signature is more specific than the name of the check. */
+  public boolean hasSpecificSignature() {
     return !signature.equals(of(check, isViolation, List.of()).signature);
   }
 
@@ -129,7 +135,7 @@ public record Finding(
     return new Finding(
             check,
             isViolation,
-            reasons.stream().map(reason -> reason.mapTexts(change)).toList(),
+            reasons.stream().map(reason -> reason.mapStrings(change)).toList(),
             signature,
             evidence)
         .with(

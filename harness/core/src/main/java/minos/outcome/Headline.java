@@ -9,7 +9,7 @@ import minos.check.anomaly.Isolation;
  *
  * @param validity decides the exit code
  */
-public record Headline(Validity validity, String words) {
+public record Headline(Validity validity, String text) {
   public static final String LINEARIZABLE = "linearizable";
 
   /**

@@ -18,12 +18,13 @@ import minos.history.Operation;
 import minos.outcome.stack.Signature;
 
 /**
- * What a run has shown: what is wrong with the store, and why a pass would mean less. Runs, hunts,
- * shrinking and suites decide from this; a {@link Verdict} is only rendered from it.
+ * The result of a run: what is wrong with the store, and the reasons not to trust a pass. Runs,
+ * hunts, shrinking and suites base their decisions on the outcome; a {@link Verdict} is only
+ * rendered from it.
  *
- * @param history the verdict of the workload's checker; valid until that has run
- * @param findings each occurrence, also of the same bug at several nodes
- * @param checks those that were made, whatever they gave
+ * @param history the verdict of the workload's checker; valid until the checker has run
+ * @param findings every occurrence, including the same bug at several nodes
+ * @param checks the checks that ran, whatever their results
  */
 public record Outcome(
     Verdict history, List<Finding> findings, List<Doubt> doubts, Set<RunCheck> checks) {
@@ -39,7 +40,7 @@ public record Outcome(
   public Headline headline() {
     Validity validity = history.validity().and(validity(findings, doubts));
     if (failure().isPresent()) {
-      return new Headline(validity, failure().get().words().toUpperCase(Locale.ROOT));
+      return new Headline(validity, failure().get().displayName().toUpperCase(Locale.ROOT));
     }
     return Headline.of(
         validity,
@@ -57,7 +58,7 @@ public record Outcome(
     return findings.isEmpty() && doubts.isEmpty() ? Validity.VALID : Validity.UNKNOWN;
   }
 
-  /** Whether it is invalid although its history is not. */
+  /** Whether the run is invalid although its history is not. */
   public boolean isViolatedOutsideHistory() {
     return history.validity() != Validity.INVALID
         && findings.stream().anyMatch(Finding::isViolation);
@@ -73,8 +74,8 @@ public record Outcome(
   }
 
   /**
-   * One finding for each bug, the most telling first. That crashed servers do not answer is no
-   * further bug.
+   * One finding for each bug, the most significant first. A failure to recover does not count as a
+   * separate bug if servers have crashed.
    */
   public List<Finding> distinctFindings() {
     Map<Signature, Finding> distinct = new LinkedHashMap<>();
@@ -86,7 +87,9 @@ public record Outcome(
     return List.copyOf(distinct.values());
   }
 
-  /** The names of all contradictions in the history; without any, those of the other findings. */
+  /**
+   * The names of all anomalies in the history; if there are none, the names of the other findings.
+   */
   public Set<String> anomalies() {
     List<String> rules =
         Verdicts.counterexamples(history).map(found -> found.certificate().rule()).toList();
@@ -105,7 +108,7 @@ public record Outcome(
   }
 
   /** The doubts that are worth printing, causes first. */
-  public List<Doubt> causes() {
+  public List<Doubt> doubtsToReport() {
     boolean isExplained =
         doubts.stream().anyMatch(doubt -> doubt.rank() == Doubt.Rank.CAUSE)
             || findings.stream()
@@ -117,27 +120,27 @@ public record Outcome(
         .toList();
   }
 
-  /** Whether it is invalid for something that only {@code --check-nodes} makes a violation. */
-  public boolean hasViolationOfNodes() {
+  /** Whether the run is invalid for a finding that only {@code --check-nodes} makes a violation. */
+  public boolean hasNodeViolation() {
     return Stream.of(RunCheck.NODES, RunCheck.INVARIANTS, RunCheck.LIVENESS)
         .flatMap(check -> foundBy(check).stream())
         .anyMatch(Finding::isViolation);
   }
 
-  /** The released form, as in {@code verdict.json}. */
+  /** The outcome in its public form, as in {@code verdict.json}. */
   public Verdict verdict() {
-    return new VerdictRenderer(this).whole();
+    return new VerdictRenderer(this).render();
   }
 
   /** The part of the {@link #verdict} that is about the run itself. */
   public Verdict verdictOnRun() {
-    return new VerdictRenderer(this).run();
+    return new VerdictRenderer(this).renderRun();
   }
 
   /**
-   * Replaces the verdict on the history, and with it the contradictions.
+   * Replaces the verdict on the history, and the findings derived from it.
    *
-   * @param operations tell a stale read from a lost write; may be empty
+   * @param operations used to distinguish a stale read from a lost write; may be empty
    */
   public Outcome withHistory(Verdict verdict, List<Operation> operations) {
     Stream<Finding> others =
@@ -177,13 +180,16 @@ public record Outcome(
         history, findings, doubts.stream().filter(unwanted.negate()).toList(), checks);
   }
 
-  /** For a run that was stopped at its finding on purpose. */
+  /**
+   * Drops the doubts that an early end causes, for a run that was deliberately stopped at its
+   * finding.
+   */
   public Outcome withoutDoubtsOfEarlyEnd() {
     return withoutDoubts(doubt -> doubt.check().needsWholeRun());
   }
 
   /** Changes the findings of one check. */
-  public Outcome map(RunCheck check, UnaryOperator<Finding> change) {
+  public Outcome mapFindings(RunCheck check, UnaryOperator<Finding> change) {
     return new Outcome(
         history,
         findings.stream().map(it -> it.check() == check ? change.apply(it) : it).toList(),
@@ -191,13 +197,13 @@ public record Outcome(
         checks);
   }
 
-  /** A copy with other texts, such as without secrets. */
+  /** Applies a function to the strings of all findings and doubts, for example to mask secrets. */
   public Outcome mapTexts(UnaryOperator<String> change) {
     return new Outcome(
         history,
         findings.stream().map(finding -> finding.mapTexts(change)).toList(),
         doubts.stream()
-            .map(it -> new Doubt(it.check(), it.rank(), it.reason().mapTexts(change)))
+            .map(it -> new Doubt(it.check(), it.rank(), it.reason().mapStrings(change)))
             .toList(),
         checks);
   }

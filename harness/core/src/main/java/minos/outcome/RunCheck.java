@@ -11,7 +11,7 @@ import java.util.stream.Stream;
  */
 public enum RunCheck {
   HISTORY(Finding.Kind.CONTRADICTION),
-  /** The run as a whole: it was aborted, or a client got an answer that no request can have. */
+  /** The run as a whole: it was aborted, or a client got a reply that does not fit its request. */
   RUN(Finding.Kind.CONTRADICTION),
   INVARIANTS(Finding.Kind.CONTRADICTION),
   LIVENESS(Finding.Kind.HANG),
@@ -29,19 +29,19 @@ public enum RunCheck {
   REPEATABILITY,
   SERVER_LOGS(Finding.Kind.LOG_REPORT);
 
-  private final Optional<Finding.Kind> finds;
+  private final Optional<Finding.Kind> findingKind;
 
-  RunCheck(Finding.Kind finds) {
-    this.finds = Optional.of(finds);
+  RunCheck(Finding.Kind findingKind) {
+    this.findingKind = Optional.of(findingKind);
   }
 
   RunCheck() {
-    this.finds = Optional.empty();
+    this.findingKind = Optional.empty();
   }
 
-  /** Empty if it gives only doubts. */
-  Optional<Finding.Kind> finds() {
-    return finds;
+  /** The kind of this check's findings; empty if it gives only doubts. */
+  Optional<Finding.Kind> findingKind() {
+    return findingKind;
   }
 
   /** Its name in a verdict. */
@@ -50,11 +50,11 @@ public enum RunCheck {
   }
 
   /** The check with a stored name; {@link #RUN} for one that this version does not know. */
-  public static RunCheck labelled(String label) {
+  public static RunCheck fromLabel(String label) {
     return Stream.of(values()).filter(check -> check.label().equals(label)).findFirst().orElse(RUN);
   }
 
-  /** Whether it means something only for a run that was not stopped early. */
+  /** Whether this check is meaningful only for a run that was not stopped early. */
   boolean needsWholeRun() {
     return Set.of(FAULTS, PROGRESS, RECOVERY, COVERAGE, OVERLOAD).contains(this);
   }

@@ -7,12 +7,12 @@ import java.util.Optional;
 
 /**
  * A failure of the store that does not violate its model: clients may still have received correct
- * answers. Reports show its words instead of {@code UNKNOWN}.
+ * answers. Reports show the failure's name instead of {@code UNKNOWN}.
  */
 public enum StoreFailure {
   /** Clients still failed after all faults were healed. */
   DID_NOT_RECOVER("The store did not serve clients again after all faults were healed."),
-  /** A server ended, or violated its protocol, although no fault had ended it. */
+  /** A server exited without an injected fault, or violated its protocol. */
   SERVER_FAILED("A server crashed, or violated its protocol.");
 
   private final String sentence;
@@ -22,13 +22,13 @@ public enum StoreFailure {
   }
 
   /** The name in tables and sentences: {@code did not recover}. */
-  public String words() {
+  public String displayName() {
     return name().toLowerCase(Locale.ROOT).replace('_', ' ');
   }
 
   /** The name in JSON: {@code did-not-recover}. */
   public String label() {
-    return words().replace(' ', '-');
+    return displayName().replace(' ', '-');
   }
 
   /** The meaning, for readers who do not know Minos. */
@@ -36,12 +36,14 @@ public enum StoreFailure {
     return sentence;
   }
 
-  /** The failure with these {@link #words}. */
-  public static Optional<StoreFailure> named(String words) {
-    return Arrays.stream(values()).filter(failure -> failure.words().equals(words)).findFirst();
+  /** Finds a failure by its {@linkplain #displayName display name}. */
+  public static Optional<StoreFailure> named(String displayName) {
+    return Arrays.stream(values())
+        .filter(failure -> failure.displayName().equals(displayName))
+        .findFirst();
   }
 
-  /** What a finding of a check is called; empty if it is a violation like any other. */
+  /** The failure that a finding of this check indicates; empty for an ordinary violation. */
   public static Optional<StoreFailure> foundBy(RunCheck check) {
     return Optional.ofNullable(
         Map.of(RunCheck.RECOVERY, DID_NOT_RECOVER, RunCheck.NODES, SERVER_FAILED).get(check));

@@ -15,7 +15,7 @@ import minos.history.Op;
 import minos.history.Operation;
 import minos.outcome.stack.Signature;
 
-/** Makes a finding of each class of symptom among the contradictions of a verdict. */
+/** Groups the counterexamples of a verdict by symptom, and creates one finding for each symptom. */
 public final class Symptoms {
   private static final String LOST_WRITE = "lost write";
   private static final String STALE_READ = "stale read";
@@ -24,12 +24,12 @@ public final class Symptoms {
    * The rules for a read that misses a write. Which one applies depends on what the key held
    * before.
    */
-  private static final Set<String> MISSED_WRITE =
+  private static final Set<String> MISSED_WRITE_RULES =
       Set.of(LOST_WRITE, STALE_READ, "reads that exclude each other", "a read that goes back");
 
   /**
-   * How a change that is lost or late shows. That depends on the workload, and on which operations
-   * happen to follow it.
+   * The symptoms of a lost or late write. Which one appears depends on the workload, and on the
+   * operations that happen to follow.
    */
   private static final Set<String> SIGNS_OF_MISSING_WRITE =
       Set.of(
@@ -46,13 +46,13 @@ public final class Symptoms {
           "failed check of replicas");
 
   /** A store that loses everything has a contradiction for each of thousands of keys. */
-  private static final int EXAMINED_MAX = 50;
+  private static final int COUNTEREXAMPLES_MAX = 50;
 
   private Symptoms() {}
 
   /** See {@link Finding#symptomClass}. */
   static Signature classOf(Signature symptom) {
-    return MISSED_WRITE.contains(symptom.reason())
+    return MISSED_WRITE_RULES.contains(symptom.reason())
             || SIGNS_OF_MISSING_WRITE.contains(symptom.reason())
         ? new Signature("missing write", List.of())
         : symptom;
@@ -65,60 +65,63 @@ public final class Symptoms {
         : Optional.empty();
   }
 
-  /** That of the smallest contradiction comes first. */
+  /** One finding for each symptom, starting with the smallest counterexample. */
   static List<Finding> findings(RunCheck check, Verdict verdict, List<Operation> operations) {
     if (verdict.validity() != Validity.INVALID) {
       return List.of();
     }
     List<Counterexample> all =
         Verdicts.counterexamples(verdict)
-            .sorted(Comparator.comparingInt(found -> found.core().size()))
-            .limit(EXAMINED_MAX)
+            .sorted(Comparator.comparingInt(counterexample -> counterexample.core().size()))
+            .limit(COUNTEREXAMPLES_MAX)
             .toList();
-    Finding plain = Finding.of(check, true, verdict.reasons());
+    Finding genericFinding = Finding.of(check, true, verdict.reasons());
     if (all.isEmpty()) {
-      return List.of(plain);
+      return List.of(genericFinding);
     }
     Map<String, Counterexample> bySymptom = new LinkedHashMap<>();
-    all.forEach(
-        found -> symptom(found, operations).ifPresent(name -> bySymptom.putIfAbsent(name, found)));
+    all.forEach(counterexample ->
+        symptom(counterexample, operations)
+            .ifPresent(name -> bySymptom.putIfAbsent(name, counterexample)));
     if (bySymptom.isEmpty()) {
       bySymptom.put(all.getFirst().certificate().rule(), all.getFirst());
     }
     return bySymptom.entrySet().stream()
         .map(each ->
-            plain.with(
+            genericFinding.with(
                 new Signature(each.getKey(), List.of()),
                 Finding.Evidence.of(Optional.of(each.getValue()))))
         .toList();
   }
 
   /**
-   * A write is lost if reads miss it to the end, and a read is stale if a later one shows it. Empty
-   * if a new write hides which.
+   * Names the symptom: a lost write if reads miss the write until the end, a stale read if a later
+   * read returns it. Empty if a newer write makes the two indistinguishable.
    */
-  private static Optional<String> symptom(Counterexample found, List<Operation> operations) {
-    if (!MISSED_WRITE.contains(found.certificate().rule())) {
-      return Optional.of(found.certificate().rule());
+  private static Optional<String> symptom(
+      Counterexample counterexample, List<Operation> operations) {
+    if (!MISSED_WRITE_RULES.contains(counterexample.certificate().rule())) {
+      return Optional.of(counterexample.certificate().rule());
     }
-    Op wrong = found.refused().completion().orElse(found.refused().invocation());
+    Op wrongRead =
+        counterexample.refused().completion().orElse(counterexample.refused().invocation());
 
     for (Operation operation : operations) {
-      Op end = operation.completion().orElse(operation.invocation());
-      if (!Objects.equals(operation.key(), wrong.key())
-          || end.type() == Op.Type.FAIL
-          || end.index() < found.refused().invocation().index()) {
+      Op completion = operation.completion().orElse(operation.invocation());
+      if (!Objects.equals(operation.key(), wrongRead.key())
+          || completion.type() == Op.Type.FAIL
+          || completion.index() < counterexample.refused().invocation().index()) {
         continue;
       }
-      if (!end.f().equals(wrong.f())) {
+      if (!completion.f().equals(wrongRead.f())) {
         return Optional.empty();
       }
-      if (end.type() == Op.Type.OK
-          && operation.invocation().index() > wrong.index()
-          && !Objects.equals(end.value(), wrong.value())) {
-        return found.core().stream()
+      if (completion.type() == Op.Type.OK
+          && operation.invocation().index() > wrongRead.index()
+          && !Objects.equals(completion.value(), wrongRead.value())) {
+        return counterexample.core().stream()
                 .flatMap(it -> it.completion().stream())
-                .anyMatch(it -> Objects.equals(it.value(), end.value()))
+                .anyMatch(it -> Objects.equals(it.value(), completion.value()))
             ? Optional.of(STALE_READ)
             : Optional.empty();
       }

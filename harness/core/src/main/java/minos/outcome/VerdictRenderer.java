@@ -13,12 +13,12 @@ import minos.check.proof.Reasons;
  */
 record VerdictRenderer(Outcome outcome) {
   /**
-   * Without a violation, the reasons of the run come first, since they may explain those of the
-   * history.
+   * Renders the whole tree. Without a violation, the run's reasons come first, since they may
+   * explain the history's reasons.
    */
-  Verdict whole() {
+  Verdict render() {
     Verdict history = outcome.history();
-    Verdict run = run();
+    Verdict run = renderRun();
     if (outcome.isViolatedOutsideHistory()) {
       return new Verdict(outcome.validity(), run.checker(), run.reasons(), List.of(history, run));
     }
@@ -29,7 +29,7 @@ record VerdictRenderer(Outcome outcome) {
     return new Verdict(outcome.validity(), history.checker(), reasons, List.of(history, run));
   }
 
-  Verdict run() {
+  Verdict renderRun() {
     List<Finding> findings =
         outcome.findings().stream()
             .filter(finding -> finding.check() != RunCheck.HISTORY)
@@ -38,11 +38,11 @@ record VerdictRenderer(Outcome outcome) {
                     .thenComparing(Finding::check))
             .toList();
     List<Verdict> parts =
-        Stream.of(RunCheck.values()).filter(this::hasPart).map(this::part).toList();
+        Stream.of(RunCheck.values()).filter(this::hasPart).map(this::renderCheck).toList();
     return new Verdict(
         Outcome.validity(findings, outcome.doubts()),
         RunCheck.RUN.label(),
-        reasons(findings, outcome.causes()),
+        reasons(findings, outcome.doubtsToReport()),
         parts);
   }
 
@@ -54,12 +54,12 @@ record VerdictRenderer(Outcome outcome) {
             || !outcome.foundBy(check).isEmpty());
   }
 
-  private Verdict part(RunCheck check) {
+  private Verdict renderCheck(RunCheck check) {
     List<Finding> findings = outcome.foundBy(check);
     List<Doubt> doubts = outcome.doubts().stream().filter(doubt -> doubt.check() == check).toList();
     Validity validity = Outcome.validity(findings, doubts);
     List<String> reasons = reasons(findings, doubts);
-    // In the released form, a further part names a crash or a hang.
+    // In the public format, a nested verdict names a crash or a hang.
     List<Verdict> failure =
         findings.isEmpty()
             ? List.of()

@@ -1,4 +1,6 @@
-/** What a run ends in: findings and doubts, as values. Begin with {@link minos.outcome.Outcome}. */
+/**
+ * The results of a run: findings and doubts, as values. Begin with {@link minos.outcome.Outcome}.
+ */
 @NullMarked
 package minos.outcome;
 

@@ -40,41 +40,41 @@ public final class ActiveFaultJournalFile implements ActiveFaultJournal {
   private static final String NANOS = "nanos";
 
   private final FileChannel file;
-  private final boolean keep;
-  private final Set<Family> inForce = EnumSet.noneOf(Family.class);
+  private final boolean keepsCluster;
+  private final Set<Family> unhealed = EnumSet.noneOf(Family.class);
 
-  private ActiveFaultJournalFile(FileChannel file, boolean keep) {
+  private ActiveFaultJournalFile(FileChannel file, boolean keepsCluster) {
     this.file = file;
-    this.keep = keep;
+    this.keepsCluster = keepsCluster;
   }
 
   /**
    * Starts the journal of a run.
    *
-   * @param keep whether the cluster outlives the run
+   * @param keepsCluster whether the cluster outlives the run
    */
-  public static ActiveFaultJournalFile begin(RunFolder folder, String run, boolean keep)
+  public static ActiveFaultJournalFile begin(RunFolder folder, String run, boolean keepsCluster)
       throws FileAccessException {
     Path path = folder.path().resolve(FILE);
     try {
       FileChannel file =
           FileChannel.open(path, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE);
       append(file, JsonTrees.object().put(RUN, run).put(OWNER, OwnerProcess.self().label()));
-      return new ActiveFaultJournalFile(file, keep);
+      return new ActiveFaultJournalFile(file, keepsCluster);
     } catch (IOException e) {
       throw FileAccessException.writing(path, e);
     }
   }
 
   @Override
-  public void breaking(Fault fault, long nanos) {
-    inForce.add(fault.family());
+  public void recordInjection(Fault fault, long nanos) {
+    unhealed.add(fault.family());
     append(JsonTrees.object().put(BREAKING, fault.label()).put(NANOS, nanos));
   }
 
   @Override
-  public void healed(Family family, long nanos) {
-    inForce.remove(family);
+  public void recordHealing(Family family, long nanos) {
+    unhealed.remove(family);
     append(JsonTrees.object().put(HEALED, family.label()).put(NANOS, nanos));
   }
 
@@ -98,40 +98,42 @@ public final class ActiveFaultJournalFile implements ActiveFaultJournal {
   @Override
   public void close() {
     try (file) {
-      if (!keep || inForce.isEmpty()) {
-        append(file, JsonTrees.object().put(OVER, keep ? "healed" : "removed"));
+      if (!keepsCluster || unhealed.isEmpty()) {
+        append(file, JsonTrees.object().put(OVER, keepsCluster ? "healed" : "removed"));
       }
     } catch (IOException e) {
-      // The next start looks for leftovers then, and finds none.
+      // The next start then looks for leftovers, and finds none.
     }
   }
 
   /**
    * The journal of a run whose process was killed.
    *
-   * @param inForce label and family of each fault that may not be healed
+   * @param unhealed label and family of each fault that may not be healed
    */
-  public record Unfinished(Path file, String run, Map<String, Family> inForce) {
+  public record UnfinishedRun(Path file, String run, Map<String, Family> unhealed) {
     /** Describes the run in one line. */
     String sentence() {
-      return inForce.isEmpty()
+      return unhealed.isEmpty()
           ? run + " was killed without active faults"
-          : run + " was killed with active faults: " + String.join(", ", inForce.keySet());
+          : run + " was killed with active faults: " + String.join(", ", unhealed.keySet());
     }
 
     /** The faults that have to be healed; empty if there are none. */
-    Optional<BrokenOff> brokenOff() {
-      boolean isInside =
-          inForce.values().stream().anyMatch(family -> family.has(FamilyTrait.INSIDE_PROCESS));
-      return inForce.isEmpty() ? Optional.empty() : Optional.of(new BrokenOff(run, isInside));
+    Optional<BrokenOff> toAbandonedRun() {
+      boolean hasInProcessFault =
+          unhealed.values().stream().anyMatch(family -> family.has(FamilyTrait.INSIDE_PROCESS));
+      return unhealed.isEmpty()
+          ? Optional.empty()
+          : Optional.of(new BrokenOff(run, hasInProcessFault));
     }
 
     /** Records that nothing is left to clean up, so that the next start ignores this run. */
-    void recordCleanup(String how) throws FileAccessException {
+    void recordCleanup(String description) throws FileAccessException {
       try (FileChannel journal = FileChannel.open(file, StandardOpenOption.APPEND)) {
         // The last line may be incomplete.
         journal.write(ByteBuffer.wrap(new byte[] {'\n'}));
-        append(journal, JsonTrees.object().put(OVER, how));
+        append(journal, JsonTrees.object().put(OVER, description));
       } catch (IOException e) {
         throw FileAccessException.writing(file, e);
       }
@@ -143,10 +145,10 @@ public final class ActiveFaultJournalFile implements ActiveFaultJournal {
    *
    * @throws FileAccessException if it cannot be read
    */
-  static Optional<Unfinished> unfinished(Path file) throws FileAccessException {
+  static Optional<UnfinishedRun> readUnfinished(Path file) throws FileAccessException {
     String run = "";
     Optional<OwnerProcess> owner = Optional.empty();
-    Map<String, Family> inForce = new TreeMap<>();
+    Map<String, Family> unhealed = new TreeMap<>();
     for (JsonNode line : lines(file)) {
       if (line.has(OVER)) {
         return Optional.empty();
@@ -155,12 +157,12 @@ public final class ActiveFaultJournalFile implements ActiveFaultJournal {
         run = line.path(RUN).asText();
         owner = OwnerProcess.parse(line.path(OWNER).asText());
       }
-      Fault.recorded(line.path(BREAKING).asText())
-          .ifPresent(fault -> inForce.put(fault.label(), fault.family()));
-      inForce.values().removeIf(family -> family.label().equals(line.path(HEALED).asText()));
+      Fault.fromRecordedLabel(line.path(BREAKING).asText())
+          .ifPresent(fault -> unhealed.put(fault.label(), fault.family()));
+      unhealed.values().removeIf(family -> family.label().equals(line.path(HEALED).asText()));
     }
     return owner.filter(OwnerProcess::isGone).isPresent()
-        ? Optional.of(new Unfinished(file, run, Map.copyOf(inForce)))
+        ? Optional.of(new UnfinishedRun(file, run, Map.copyOf(unhealed)))
         : Optional.empty();
   }
 

@@ -32,10 +32,10 @@ final class FaultScriptJson {
   private static final String WAITED = "waitedNanos";
 
   /** The keys that decide what a script does. */
-  private static final List<String> KEYS = List.of(FAULT, BEGIN, END, VALUE);
+  private static final List<String> SCRIPT_KEYS = List.of(FAULT, BEGIN, END, VALUE);
 
   /** The keys with which a run records what happened. */
-  private static final Set<String> RECORDED =
+  private static final Set<String> RECORDED_KEYS =
       Set.of(
           WAITED,
           LEADER,
@@ -53,8 +53,10 @@ final class FaultScriptJson {
           "proven",
           "unobserved");
 
-  /** Keys that are meant as a time, however far their spelling is from the right one. */
-  private static final Pattern TIME =
+  /**
+   * Matches keys that are probably meant as a time, even if they do not resemble the correct key.
+   */
+  private static final Pattern TIME_LIKE_KEY =
       Pattern.compile("(?i).*nanos|heal(ed)?[-_]?(at|after|time|[mn]?s|micros|millis|seconds)?");
 
   private FaultScriptJson() {}
@@ -66,14 +68,16 @@ final class FaultScriptJson {
       entry.end().ifPresent(end -> node.put(END, end));
       entry.trigger().ifPresent(trigger -> write(trigger, node));
       entry.leader().ifPresent(leader -> node.put(LEADER, leader));
-      if (entry.fault() instanceof Fault.Resolved chosen) {
-        node.set(VALUE, JsonTrees.tree(chosen.value().stored()));
+      if (entry.fault() instanceof Fault.Resolved resolved) {
+        node.set(VALUE, JsonTrees.tree(resolved.value().stored()));
       }
     }
   }
 
   /**
-   * @throws IllegalArgumentException naming the fault by its number, from 1
+   * Parses the faults of a script, skipping faults that hit no node.
+   *
+   * @throws IllegalArgumentException naming the invalid fault by its number, starting at 1
    */
   static List<FaultScript.Entry> entries(Iterable<JsonNode> array, Collection<String> nodes) {
     List<FaultScript.Entry> entries = new ArrayList<>();
@@ -84,8 +88,8 @@ final class FaultScriptJson {
         node.fieldNames().forEachRemaining(key -> requireNoMisspelling(key, node));
         if (!hitNobody(node)) {
           FaultScript.Entry entry = entry(node);
-          if (entry.fault() instanceof Fault.Resolved chosen) {
-            requireKnown(chosen, nodes);
+          if (entry.fault() instanceof Fault.Resolved resolved) {
+            requireKnownNodes(resolved, nodes);
           }
           entries.add(entry.ledBy(entry.leader().filter(nodes::contains)));
         }
@@ -97,21 +101,21 @@ final class FaultScriptJson {
   }
 
   /**
-   * Refuses an unknown key that seems to stand for one that the fault lacks. Others are accepted,
-   * since scripts may have comments, and newer runs may record more.
+   * Rejects an unknown key that looks like a misspelling of a missing key. Other unknown keys are
+   * accepted, since scripts may have comments, and newer runs may record more.
    */
   private static void requireNoMisspelling(String key, JsonNode fault) {
-    if (KEYS.contains(key) || RECORDED.contains(key)) {
+    if (SCRIPT_KEYS.contains(key) || RECORDED_KEYS.contains(key)) {
       return;
     }
-    List<String> absent = KEYS.stream().filter(known -> !fault.has(known)).toList();
-    Optional<String> meant = ClosestMatch.of(key, absent);
-    if (meant.isEmpty() && TIME.matcher(key).matches()) {
-      meant = Stream.of(BEGIN, END).filter(absent::contains).findFirst();
+    List<String> absent = SCRIPT_KEYS.stream().filter(known -> !fault.has(known)).toList();
+    Optional<String> suggestion = ClosestMatch.of(key, absent);
+    if (suggestion.isEmpty() && TIME_LIKE_KEY.matcher(key).matches()) {
+      suggestion = Stream.of(BEGIN, END).filter(absent::contains).findFirst();
     }
-    if (meant.isPresent()) {
+    if (suggestion.isPresent()) {
       throw new IllegalArgumentException(
-          "unknown key '%s'; did you mean '%s'?".formatted(key, meant.get()));
+          "unknown key '%s'; did you mean '%s'?".formatted(key, suggestion.get()));
     }
   }
 
@@ -120,13 +124,18 @@ final class FaultScriptJson {
     return array
         .valueStream()
         .flatMap(fault ->
-            fault.propertyStream().flatMap(field -> ifIgnored(field.getKey(), fault).stream()))
+            fault
+                .propertyStream()
+                .flatMap(field -> describeIfIgnored(field.getKey(), fault).stream()))
         .distinct()
         .toList();
   }
 
-  /** The key, with the reason if it is a known one; empty if it has an effect. */
-  private static Optional<String> ifIgnored(String key, JsonNode fault) {
+  /**
+   * Describes an ignored key, with the reason if the key itself is known; empty if the key is not
+   * ignored.
+   */
+  private static Optional<String> describeIfIgnored(String key, JsonNode fault) {
     JsonNode value = fault.path(key);
     if (key.equals(END) && !value.isNumber() && !value.isNull()) {
       return Optional.of(END + " (not a number)");
@@ -141,10 +150,10 @@ final class FaultScriptJson {
   }
 
   static boolean isKeyOfFault(String key) {
-    return KEYS.contains(key) || RECORDED.contains(key) || key.equals(AFTER);
+    return SCRIPT_KEYS.contains(key) || RECORDED_KEYS.contains(key) || key.equals(AFTER);
   }
 
-  /** Runs of 0.3.0 have recorded a partition without links with the value <code>{}</code>. */
+  /** Version 0.3.0 recorded a partition that cut no links with the value <code>{}</code>. */
   private static boolean hitNobody(JsonNode node) {
     JsonNode value = node.path(VALUE);
     return value.isEmpty() && (value.isArray() || (value.isObject() && node.has("evidence")));
@@ -152,24 +161,24 @@ final class FaultScriptJson {
 
   private static FaultScript.Entry entry(JsonNode node) {
     String label = node.path(FAULT).asText();
-    Fault as =
-        Fault.recorded(label)
+    Fault original =
+        Fault.fromRecordedLabel(label)
             .orElseThrow(() -> new IllegalArgumentException("unknown fault '" + label + "'"));
     JsonNode end = node.path(END);
     return new FaultScript.Entry(
-        node.has(VALUE) ? chosen(as, node) : as,
+        node.has(VALUE) ? resolved(original, node) : original,
         nanos(node.path(BEGIN), BEGIN),
         end.isNumber() ? OptionalLong.of(nanos(end, END)) : OptionalLong.empty(),
         trigger(node),
         Optional.ofNullable(node.path(LEADER).textValue()));
   }
 
-  private static Fault chosen(Fault as, JsonNode node) {
+  private static Fault resolved(Fault original, JsonNode node) {
     Object value = JsonTrees.value(node.path(VALUE));
     if (value == null) {
-      throw new IllegalArgumentException(as.label() + " never took effect: it has no value");
+      throw new IllegalArgumentException(original.label() + " never took effect: it has no value");
     }
-    return Fault.Resolved.read(as, value);
+    return Fault.Resolved.read(original, value);
   }
 
   private static long nanos(JsonNode node, String field) {
@@ -179,11 +188,11 @@ final class FaultScriptJson {
     return node.longValue();
   }
 
-  private static void requireKnown(Fault.Resolved fault, Collection<String> nodes) {
-    for (String named : fault.named()) {
-      if (!nodes.contains(named)) {
+  private static void requireKnownNodes(Fault.Resolved fault, Collection<String> nodes) {
+    for (String nodeName : fault.namedNodes()) {
+      if (!nodes.contains(nodeName)) {
         throw new IllegalArgumentException(
-            fault.label() + " names node " + named + ", which is not one of " + nodes);
+            fault.label() + " names node " + nodeName + ", which is not one of " + nodes);
       }
     }
   }
@@ -192,7 +201,10 @@ final class FaultScriptJson {
     fault.put(AFTER, trigger.event().label()).put(WAITED, trigger.waitedNanos());
   }
 
-  /** Other values of {@code after} are no error, since earlier versions ignored the key. */
+  /**
+   * Reads the trigger of a fault. An unknown value of {@code after} is not an error, since earlier
+   * versions ignored the key.
+   */
   static Optional<FaultTrigger> trigger(JsonNode fault) {
     return Stream.of(StoreEvent.Kind.values())
         .filter(event -> event.label().equals(fault.path(AFTER).asText()))

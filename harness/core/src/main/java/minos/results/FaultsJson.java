@@ -33,15 +33,15 @@ public final class FaultsJson {
     ObjectNode root = StoredJsonFormat.FAULTS.newObject();
     var array = root.putArray(FAULTS);
     faults.forEach(fault -> fill(array.addObject(), fault));
-    return JsonTrees.text(root);
+    return JsonTrees.prettyPrint(root);
   }
 
   /**
    * Reads the faults of an earlier run, to inject them again.
    *
-   * @param file for error messages
-   * @param nodes of the cluster; other names in the script are errors
-   * @throws FileAccessException with a message of one line that names the file and the fault
+   * @param file the file to read
+   * @param nodes the names of the cluster's nodes; other names in the script are errors
+   * @throws FileAccessException with a one-line message that names the file and the fault
    */
   public static FaultScript read(Path file, Collection<String> nodes) throws FileAccessException {
     return read(
@@ -49,9 +49,9 @@ public final class FaultsJson {
         faults -> {
           FaultScript script =
               new FaultScript(file.toString(), FaultScriptJson.entries(faults, nodes));
-          Optional<String> objection = script.conflict();
-          if (objection.isPresent() && !isRecorded(faults)) {
-            throw new IllegalArgumentException(objection.get());
+          Optional<String> conflict = script.conflict();
+          if (conflict.isPresent() && !isRecorded(faults)) {
+            throw new IllegalArgumentException(conflict.get());
           }
           return script;
         });
@@ -66,14 +66,16 @@ public final class FaultsJson {
     boolean isScenario = root.has("test") && root.has("runs");
     Set<String> known = isScenario ? Set.of("about", "failed", "runs", "test") : Set.of(FAULTS);
     JsonNode header = StoredJsonFormat.FAULTS.newObject();
-    Stream<String> outside =
+    Stream<String> topLevelKeys =
         root.propertyStream()
             .map(Map.Entry::getKey)
             .filter(key -> !known.contains(key) && !header.has(key))
             .map(key ->
                 FaultScriptJson.isKeyOfFault(key) ? key + " (it belongs inside a fault)" : key);
     JsonNode faults = isScenario ? root.at("/test/script") : root.path(FAULTS);
-    return Stream.concat(outside, FaultScriptJson.ignoredKeys(faults).stream()).distinct().toList();
+    return Stream.concat(topLevelKeys, FaultScriptJson.ignoredKeys(faults).stream())
+        .distinct()
+        .toList();
   }
 
   /** Whether a run has written this file. */
@@ -90,7 +92,7 @@ public final class FaultsJson {
   }
 
   /** Reads the faults of an earlier run that took effect. */
-  static List<FaultScript.Entry> applied(Path file, Collection<String> nodes)
+  static List<FaultScript.Entry> readApplied(Path file, Collection<String> nodes)
       throws FileAccessException {
     return read(
         file,
@@ -101,7 +103,7 @@ public final class FaultsJson {
   }
 
   /** Reads all faults of a run, with their evidence; empty if the run was aborted. */
-  public static List<FaultRecord> records(RunFolder folder) throws FileAccessException {
+  public static List<FaultRecord> readRecords(RunFolder folder) throws FileAccessException {
     return Files.exists(folder.faults())
         ? read(
             folder.faults(),
@@ -111,7 +113,7 @@ public final class FaultsJson {
 
   /** Empty for a fault that this version does not know. */
   private static Optional<FaultRecord> record(JsonNode node) {
-    return Fault.recorded(node.path("fault").asText()).map(fault -> record(node, fault));
+    return Fault.fromRecordedLabel(node.path("fault").asText()).map(fault -> record(node, fault));
   }
 
   private static FaultRecord record(JsonNode node, Fault fault) {
@@ -121,11 +123,12 @@ public final class FaultsJson {
         node.path("askedNanos").asLong(),
         new FaultRecord.Proof(
             JsonTrees.longOrNull(node, "appliedNanos"),
-            JsonTrees.texts(node.path("evidence")),
+            JsonTrees.strings(node.path("evidence")),
             FaultScriptJson.trigger(node)),
         new FaultRecord.Proof(
-            JsonTrees.longOrNull(node, "healedNanos"), JsonTrees.texts(node.path("healEvidence"))),
-        JsonTrees.texts(node.path("errors")),
+            JsonTrees.longOrNull(node, "healedNanos"),
+            JsonTrees.strings(node.path("healEvidence"))),
+        JsonTrees.strings(node.path("errors")),
         new FaultRecord.Service(
             node.path("operations").asLong(),
             node.path("ok").asLong(),
@@ -153,7 +156,7 @@ public final class FaultsJson {
     node.put("fault", fault.label())
         .put("proven", fault.proven())
         .put("healed", fault.healed())
-        .put("askedNanos", fault.askedNanos())
+        .put("askedNanos", fault.requestedNanos())
         .put("appliedNanos", fault.appliedNanos())
         .put("healedNanos", fault.healedNanos());
     fault.injection().trigger().ifPresent(trigger -> FaultScriptJson.write(trigger, node));
@@ -169,7 +172,7 @@ public final class FaultsJson {
 
   static void fillExposure(ObjectNode node, FaultRecord fault) {
     node.put("effective", fault.effective()).put("observed", fault.observed());
-    fault.exposure().missed().ifPresent(why -> node.put("missed", why));
-    fault.exposure().unobserved().ifPresent(why -> node.put("unobserved", why));
+    fault.exposure().ineffectiveReason().ifPresent(why -> node.put("missed", why));
+    fault.exposure().unobservedReason().ifPresent(why -> node.put("unobserved", why));
   }
 }

@@ -24,20 +24,20 @@ public final class FileAccessException extends Exception {
   }
 
   /** Describes why a file whose name the user gave could not be written. */
-  public static FileAccessException writingNamed(Path path, IOException cause) {
-    String why = cause instanceof NoSuchFileException ? "no such folder" : why(cause);
+  public static FileAccessException writingUserFile(Path path, IOException cause) {
+    String why = cause instanceof NoSuchFileException ? "no such folder" : describeCause(cause);
     return new FileAccessException("cannot write " + path + ": " + why, cause);
   }
 
   /** Describes why a file in the folder of the results could not be written. */
   public static FileAccessException writing(Path path, IOException cause) {
     return new FileAccessException(
-        "cannot write " + path + ": " + why(cause) + advice(cause), cause);
+        "cannot write " + path + ": " + describeCause(cause) + advice(cause), cause);
   }
 
   /** Describes why a file could not be read. */
   public static FileAccessException reading(Path path, IOException cause) {
-    return new FileAccessException("cannot read " + path + ": " + why(cause), cause);
+    return new FileAccessException("cannot read " + path + ": " + describeCause(cause), cause);
   }
 
   /** Does something with a file or a folder. */
@@ -63,17 +63,17 @@ public final class FileAccessException extends Exception {
     }
   }
 
-  /** Writes a path, and describes a failure as {@link #writingNamed} does. */
-  public static <T> T writeNamedOrThrow(Path path, PathAction<T> writer)
+  /** Writes a path, and describes a failure as {@link #writingUserFile} does. */
+  public static <T> T writeUserFileOrThrow(Path path, PathAction<T> writer)
       throws FileAccessException {
     try {
       return writer.apply(path);
     } catch (IOException e) {
-      throw writingNamed(path, e);
+      throw writingUserFile(path, e);
     }
   }
 
-  private static String why(IOException cause) {
+  private static String describeCause(IOException cause) {
     return switch (cause) {
       case AccessDeniedException e -> "permission denied";
       case NoSuchFileException e -> "no such file";

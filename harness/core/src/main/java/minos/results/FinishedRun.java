@@ -26,8 +26,8 @@ public record FinishedRun(
    * Marks the run as the smallest that shrinking found, in {@code run.json} and in the returned
    * copy.
    */
-  public FinishedRun shrunk(String how) throws FileAccessException {
-    RunInfo smallest = info.shrunk(how);
+  public FinishedRun markAsShrunk(String shrinkNote) throws FileAccessException {
+    RunInfo smallest = info.shrunk(shrinkNote);
     smallest.writeTo(folder);
     return new FinishedRun(folder, smallest, history, outcome, faults, coverage, checkNanos);
   }

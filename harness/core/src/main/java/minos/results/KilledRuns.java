@@ -12,26 +12,30 @@ import minos.cluster.ClusterFailed;
  * Runs whose Minos process was killed, found by their fault journals. Cleaning up heals their
  * faults, removes their clusters and records that in the journal.
  *
- * @param runs without those that are active or already cleaned up
+ * @param runs the killed runs that are not yet cleaned up
  */
-public record KilledRuns(List<ActiveFaultJournalFile.Unfinished> runs) {
+public record KilledRuns(List<ActiveFaultJournalFile.UnfinishedRun> runs) {
   /** Heals faults and removes clusters. */
   public interface Cleanup {
     /**
+     * Cleans up after these runs.
+     *
      * @return what was done, one line each
      * @throws ClusterFailed if anything could not be healed or removed
      */
-    List<String> of(List<BrokenOff> broken) throws ClusterFailed;
+    List<String> removeLeftovers(List<BrokenOff> abandonedRuns) throws ClusterFailed;
   }
 
   /** Searches a results folder, which may be missing. */
   public static KilledRuns find(Path results) throws FileAccessException {
-    List<ActiveFaultJournalFile.Unfinished> found = new ArrayList<>();
+    List<ActiveFaultJournalFile.UnfinishedRun> found = new ArrayList<>();
     for (Path test : RunFolder.foldersIn(results)) {
       for (Path run : RunFolder.foldersIn(test)) {
         Path journal = run.resolve(ActiveFaultJournalFile.FILE);
-        Optional<ActiveFaultJournalFile.Unfinished> unfinished =
-            Files.exists(journal) ? ActiveFaultJournalFile.unfinished(journal) : Optional.empty();
+        Optional<ActiveFaultJournalFile.UnfinishedRun> unfinished =
+            Files.exists(journal)
+                ? ActiveFaultJournalFile.readUnfinished(journal)
+                : Optional.empty();
         unfinished.ifPresent(found::add);
       }
     }
@@ -46,10 +50,11 @@ public record KilledRuns(List<ActiveFaultJournalFile.Unfinished> runs) {
    */
   public List<String> cleanUp(Cleanup cleanup) throws ClusterFailed, FileAccessException {
     List<String> lines =
-        new ArrayList<>(runs.stream().map(ActiveFaultJournalFile.Unfinished::sentence).toList());
-    List<BrokenOff> broken = runs.stream().flatMap(run -> run.brokenOff().stream()).toList();
-    lines.addAll(cleanup.of(broken));
-    for (ActiveFaultJournalFile.Unfinished run : runs) {
+        new ArrayList<>(runs.stream().map(ActiveFaultJournalFile.UnfinishedRun::sentence).toList());
+    List<BrokenOff> abandonedRuns =
+        runs.stream().flatMap(run -> run.toAbandonedRun().stream()).toList();
+    lines.addAll(cleanup.removeLeftovers(abandonedRuns));
+    for (ActiveFaultJournalFile.UnfinishedRun run : runs) {
       run.recordCleanup("healed and removed by a later start");
       lines.add(run.run() + ": verified that none of its faults is active");
     }

@@ -30,7 +30,7 @@ final class OutcomeJson {
       ObjectNode node =
           all.addObject()
               .put("fingerprint", finding.fingerprint())
-              .put("kind", finding.kind().words())
+              .put("kind", finding.kind().displayName())
               .put("check", finding.check().label())
               .put("reason", finding.signature().reason());
       finding.signature().frames().forEach(node.putArray("frames")::add);
@@ -43,11 +43,11 @@ final class OutcomeJson {
   }
 
   /**
-   * Has the first finding of each check but that of the history; empty if the cluster did not
-   * start.
+   * Reads an outcome with the first finding of each check, except for the history check; empty if
+   * the cluster did not start.
    */
-  static Optional<Outcome> read(Verdict whole, JsonNode root) {
-    return whole.parts().stream()
+  static Optional<Outcome> read(Verdict verdict, JsonNode root) {
+    return verdict.parts().stream()
         .filter(part -> part.checker().equals(RunCheck.RUN.label()))
         .findFirst()
         .map(run -> readRun(run, root));
@@ -55,22 +55,23 @@ final class OutcomeJson {
 
   private static Outcome readRun(Verdict run, JsonNode root) {
     Outcome outcome = Outcome.EMPTY;
-    List<String> ownReasons = new ArrayList<>(run.reasons());
+    List<String> runOnlyReasons = new ArrayList<>(run.reasons());
     for (Verdict part : run.parts()) {
-      RunCheck check = RunCheck.labelled(part.checker());
-      ownReasons.removeAll(part.reasons());
+      RunCheck check = RunCheck.fromLabel(part.checker());
+      runOnlyReasons.removeAll(part.reasons());
       if (isFinding(check, part)) {
         Finding finding = Finding.of(check, part.validity() == Validity.INVALID, part.reasons());
-        outcome = outcome.withFindings(List.of(identified(finding, root)));
+        outcome = outcome.withFindings(List.of(withStoredSignature(finding, root)));
       } else if (part.validity() == Validity.UNKNOWN) {
-        // The others were consequences.
-        List<String> printed = part.reasons().stream().filter(run.reasons()::contains).toList();
+        // Reasons that the run's verdict does not list were only consequences.
+        List<String> reportedReasons =
+            part.reasons().stream().filter(run.reasons()::contains).toList();
         outcome =
             outcome.withDoubts(
                 Doubt.of(
                     check,
                     check == RunCheck.OVERLOAD ? Doubt.Rank.HINT : Doubt.Rank.INDEPENDENT,
-                    printed));
+                    reportedReasons));
       } else {
         outcome = outcome.checkedBy(check);
       }
@@ -81,7 +82,7 @@ final class OutcomeJson {
     }
     return run.validity() == Validity.VALID
         ? outcome
-        : outcome.withDoubts(Doubt.of(RunCheck.RUN, Doubt.Rank.CAUSE, ownReasons));
+        : outcome.withDoubts(Doubt.of(RunCheck.RUN, Doubt.Rank.CAUSE, runOnlyReasons));
   }
 
   private static boolean isFinding(RunCheck check, Verdict part) {
@@ -91,14 +92,14 @@ final class OutcomeJson {
                 || (check == RunCheck.RECOVERY && !part.parts().isEmpty())));
   }
 
-  /** Versions before 0.5.0 stored no signatures. */
-  private static Finding identified(Finding finding, JsonNode root) {
+  /** Adds the stored signature and evidence; versions before 0.5.0 stored no signatures. */
+  private static Finding withStoredSignature(Finding finding, JsonNode root) {
     for (JsonNode node : root.path(FINDINGS)) {
       if (node.path("check").asText().equals(finding.check().label())) {
         OptionalLong nanos =
             node.has("nanos") ? OptionalLong.of(node.path("nanos").asLong()) : OptionalLong.empty();
         return finding.with(
-            new Signature(node.path("reason").asText(), JsonTrees.texts(node.path("frames"))),
+            new Signature(node.path("reason").asText(), JsonTrees.strings(node.path("frames"))),
             new Finding.Evidence(
                 Optional.ofNullable(node.path("node").textValue()),
                 nanos,

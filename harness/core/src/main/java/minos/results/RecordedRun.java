@@ -13,16 +13,17 @@ import minos.run.WorkloadSettings;
 /**
  * A recorded run, with everything needed to repeat all or part of it.
  *
- * @param faults with the targets that were chosen, ordered by request time; without those that
- *     never took effect
+ * @param faults the faults that took effect, with their chosen targets, ordered by request time
  */
 public record RecordedRun(
     RunFolder folder, RunInfo info, History history, List<FaultScript.Entry> faults) {
 
   /**
+   * Reads a run from its folder.
+   *
    * @throws FileAccessException naming the file that is missing or invalid
    */
-  public static RecordedRun in(RunFolder folder) throws FileAccessException {
+  public static RecordedRun read(RunFolder folder) throws FileAccessException {
     RunInfo info = RunInfo.read(folder);
     if (!Files.exists(folder.history())) {
       throw new FileAccessException(
@@ -34,20 +35,20 @@ public record RecordedRun(
         folder, info, RunFolder.readHistory(folder.history()), faults(folder, info));
   }
 
-  /** Its test, without ballast if the run ended before that began. */
-  public Test testAsFarAsRun() {
+  /** The run's test, with ballast turned off if the run ended before the ballast started. */
+  public Test testWithoutUnusedBallast() {
     Test test = info.test();
     WorkloadSettings settings = test.clients().settings();
-    long last =
+    long lastOpNanos =
         history.ops().stream().filter(op -> !op.isByNemesis()).mapToLong(Op::time).max().orElse(0);
-    boolean hadNone =
+    boolean endedBeforeBallast =
         test.deployment().nodes() > 1
             && test.faults().script().filter(FaultScript::repeats).isEmpty()
-            && last < test.time().toNanos() / 2;
-    Map<String, String> others = new TreeMap<>(settings.values());
-    others.put(WorkloadSettings.BALLAST, "off");
-    return hadNone && settings.ballastBytes().isPresent()
-        ? test.with(test.clients().with(new WorkloadSettings(others)))
+            && lastOpNanos < test.time().toNanos() / 2;
+    Map<String, String> withoutBallast = new TreeMap<>(settings.values());
+    withoutBallast.put(WorkloadSettings.BALLAST, "off");
+    return endedBeforeBallast && settings.ballastBytes().isPresent()
+        ? test.with(test.clients().with(new WorkloadSettings(withoutBallast)))
         : test;
   }
 
@@ -63,6 +64,6 @@ public record RecordedRun(
               + " is unfinished: the run has not ended yet, or was aborted; wait for it, or run "
               + info.repeatCommand(folder.path().toString()));
     }
-    return FaultsJson.applied(folder.faults(), test.nodeNames());
+    return FaultsJson.readApplied(folder.faults(), test.nodeNames());
   }
 }

@@ -36,19 +36,21 @@ import minos.text.MinosCommandName;
  * Minos may have other defaults.
  */
 public final class RepeatCommandBuilder {
-  /** Part of a test's name in reports, whatever their values. */
-  private static final List<RunOption<?>> NAMING =
+  /** The options that name a test in reports, even if they have their default values. */
+  private static final List<RunOption<?>> IDENTIFYING_OPTIONS =
       List.of(IN, SYSTEM, WORKLOAD, NODES, FAULTS, TIME, SEED);
 
   private RepeatCommandBuilder() {}
 
   /**
-   * @param folder of the run, as the user would type it: some runs can only be repeated from their
-   *     files
+   * Returns the {@code run} or {@code replay} command for a test.
+   *
+   * @param folder the run's folder, as the user would type it: some runs can only be repeated from
+   *     their files
    */
   static String of(Test test, boolean failFast, Limits limits, String folder) {
     return needsItsFiles(test)
-        ? MinosCommandName.get() + " replay " + ShellText.word(folder)
+        ? MinosCommandName.get() + " replay " + ShellText.quote(folder)
         : of(test, failFast, limits);
   }
 
@@ -77,7 +79,7 @@ public final class RepeatCommandBuilder {
 
   /** Returns the command with these options. */
   public static String of(Map<String, String> options) {
-    return MinosCommandName.get() + " run " + ShellText.words(RunOptions.arguments(options));
+    return MinosCommandName.get() + " run " + ShellText.quoteAll(RunOptions.arguments(options));
   }
 
   /**
@@ -85,11 +87,11 @@ public final class RepeatCommandBuilder {
    * use to name a test.
    */
   public static SequencedMap<String, String> options(Test test, boolean failFast, Limits limits) {
-    return options(test, failFast, limits, NAMING);
+    return options(test, failFast, limits, IDENTIFYING_OPTIONS);
   }
 
   private static SequencedMap<String, String> options(
-      Test test, boolean failFast, Limits limits, List<RunOption<?>> always) {
+      Test test, boolean failFast, Limits limits, List<RunOption<?>> alwaysIncluded) {
     RunDescription options =
         RunDescription.of(test)
             .with(FAIL_FAST, failFast)
@@ -98,30 +100,33 @@ public final class RepeatCommandBuilder {
     if (test.faults().script().isPresent()) {
       options = options.without(FAULTS, FAULT_SCHEDULE, FAULT_INTERVAL);
     } else if (!test.faults().timing().pattern().faults().isEmpty()) {
-      options = options.without(FAULTS); // The schedule picks them.
+      options = options.without(FAULTS); // The schedule picks the faults.
     }
-    List<RunOption<?>> uncertain = withOtherDefaults(test);
+    List<RunOption<?>> varyingDefaults = optionsWithVaryingDefaults(test);
     for (RunOption<?> option : RunOptions.all()) {
-      if (options.isDefault(option) && !always.contains(option) && !uncertain.contains(option)) {
+      if (options.isDefault(option)
+          && !alwaysIncluded.contains(option)
+          && !varyingDefaults.contains(option)) {
         options = options.without(option);
       }
     }
-    return options.texts();
+    return options.toStringMap();
   }
 
-  /** The options whose default may not be the usual one in this test. */
-  private static List<RunOption<?>> withOtherDefaults(Test test) {
+  /** The options whose default in this test may differ from the general default. */
+  private static List<RunOption<?>> optionsWithVaryingDefaults(Test test) {
     List<RunOption<?>> options = new ArrayList<>(List.of(FAULTS));
     String system = test.deployment().system();
     if (!system.equals(RunDescription.EMPTY.get(SYSTEM))) {
       options.addAll(List.of(WORKLOAD, NODES));
     }
-    // Stores such as nats@2.9.10 have a load of their own, and so do dense faults.
+    // Stores such as nats@2.9.10 have their own defaults for the load, and so does the dense
+    // schedule.
     if (system.contains("@") || test.faults().timing().isDense()) {
       options.addAll(List.of(TIME, CONCURRENCY, RATE, KEYS));
     }
     if (test.faults().script().isPresent()) {
-      options.add(TIME); // It depends on the file, which may change.
+      options.add(TIME); // The default depends on the script file, which may change.
     }
     return options;
   }

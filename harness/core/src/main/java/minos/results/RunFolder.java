@@ -39,14 +39,14 @@ public record RunFolder(Path path) {
   /** The latest run with a violation. */
   static final String LATEST_FAILED = "latest-failed";
 
-  private static final DateTimeFormatter STAMP =
+  private static final DateTimeFormatter TIMESTAMP_FORMAT =
       DateTimeFormatter.ofPattern("yyyyMMdd'T'HHmmss.SSS").withZone(ZoneOffset.UTC);
 
-  private static final Pattern STAMP_FORM = Pattern.compile("\\d{8}T\\d{6}\\.\\d{3}");
+  private static final Pattern TIMESTAMP_PATTERN = Pattern.compile("\\d{8}T\\d{6}\\.\\d{3}");
 
-  private static final Set<String> SUMMARY =
+  private static final Set<String> SUMMARY_FILES =
       Set.of("run.json", "verdict.json", "faults.json", "figures.json");
-  private static final int SAME_INSTANT_MAX = 1_000;
+  private static final int NAME_ATTEMPTS_MAX = 1_000;
 
   /**
    * Creates the folder of a new run, and links {@code latest} to it if links are possible.
@@ -59,7 +59,7 @@ public record RunFolder(Path path) {
     Path runs = results.resolve(test.replaceAll("[^A-Za-z0-9._-]|^\\.+", "-"));
     try {
       Files.createDirectories(runs);
-      Path path = firstFree(runs, started);
+      Path path = createUniqueFolder(runs, started);
       link(runs.resolve(LATEST), path.getFileName());
       link(results.resolve(LATEST), results.relativize(path));
       return new RunFolder(path);
@@ -108,10 +108,11 @@ public record RunFolder(Path path) {
   }
 
   /**
-   * Whether a folder is named by a time, as runs are, and not by a user, such as {@code golden}.
+   * Whether a folder's name is a timestamp, as for runs, rather than a user's name for it, such as
+   * {@code golden}.
    */
   public static boolean isRun(Path folder) {
-    return STAMP_FORM.matcher(folder.getFileName().toString()).matches();
+    return TIMESTAMP_PATTERN.matcher(folder.getFileName().toString()).matches();
   }
 
   public Path history() {
@@ -137,10 +138,10 @@ public record RunFolder(Path path) {
   /** Writes a file atomically: a reader sees the old one or the new one. */
   public void write(String name, String content) throws FileAccessException {
     Path target = path.resolve(name);
-    Path draft = path.resolve("." + name + ".tmp");
+    Path temporary = path.resolve("." + name + ".tmp");
     try {
-      Files.write(draft, content.getBytes(StandardCharsets.UTF_8));
-      replace(draft, target);
+      Files.write(temporary, content.getBytes(StandardCharsets.UTF_8));
+      replace(temporary, target);
     } catch (IOException e) {
       throw FileAccessException.writing(target, e);
     }
@@ -163,7 +164,9 @@ public record RunFolder(Path path) {
   }
 
   /**
-   * @param separator stands between the file and the message of an exception of the reader
+   * Reads a JSON file with a reader function.
+   *
+   * @param separator goes between the file name and the error message if the reader throws
    */
   static <T> T readJson(
       Path file, StoredJsonFormat format, String separator, Function<JsonNode, T> reader)
@@ -183,7 +186,7 @@ public record RunFolder(Path path) {
   /** Reads a history that Minos has written. */
   public static History readHistory(Path file) throws FileAccessException {
     try (InputStream in = Files.newInputStream(file)) {
-      return HistoryReader.readOwn(in, file.toString()).history();
+      return HistoryReader.readMinosHistory(in, file.toString()).history();
     } catch (IOException e) {
       throw FileAccessException.reading(file, e);
     } catch (MalformedHistoryException e) {
@@ -194,41 +197,42 @@ public record RunFolder(Path path) {
   /**
    * Deletes everything but the summary: for valid simulated runs, whose seed reproduces the rest.
    */
-  public void keepSummary() throws FileAccessException {
+  public void deleteAllButSummary() throws FileAccessException {
     try {
       Folders.deleteUnless(
-          path, file -> file.equals(path) || SUMMARY.contains(path.relativize(file).toString()));
+          path,
+          file -> file.equals(path) || SUMMARY_FILES.contains(path.relativize(file).toString()));
     } catch (IOException e) {
       throw FileAccessException.writing(path, e);
     }
   }
 
-  private static Path firstFree(Path runs, Instant started) throws IOException {
-    for (int later = 0; later < SAME_INSTANT_MAX; later++) {
-      Path path = runs.resolve(STAMP.format(started.plusMillis(later)));
+  private static Path createUniqueFolder(Path runs, Instant started) throws IOException {
+    for (int offsetMillis = 0; offsetMillis < NAME_ATTEMPTS_MAX; offsetMillis++) {
+      Path path = runs.resolve(TIMESTAMP_FORMAT.format(started.plusMillis(offsetMillis)));
       try {
         return Files.createDirectory(path);
       } catch (FileAlreadyExistsException e) {
         // Another run began in the same millisecond: take the next one.
       }
     }
-    throw new FileAlreadyExistsException(runs.resolve(STAMP.format(started)).toString());
+    throw new FileAlreadyExistsException(runs.resolve(TIMESTAMP_FORMAT.format(started)).toString());
   }
 
   private static void link(Path link, Path target) {
-    Path draft = link.resolveSibling("." + link.getFileName() + "." + target.getFileName());
+    Path temporary = link.resolveSibling("." + link.getFileName() + "." + target.getFileName());
     try {
-      replace(Files.createSymbolicLink(draft, target), link);
+      replace(Files.createSymbolicLink(temporary, target), link);
     } catch (IOException | UnsupportedOperationException e) {
       // Links are a convenience; without them newestFirst() looks at the names.
     }
   }
 
-  private static void replace(Path draft, Path target) throws IOException {
+  private static void replace(Path temporary, Path target) throws IOException {
     try {
-      Files.move(draft, target, StandardCopyOption.ATOMIC_MOVE);
+      Files.move(temporary, target, StandardCopyOption.ATOMIC_MOVE);
     } catch (AtomicMoveNotSupportedException e) {
-      Files.move(draft, target, StandardCopyOption.REPLACE_EXISTING);
+      Files.move(temporary, target, StandardCopyOption.REPLACE_EXISTING);
     }
   }
 

@@ -1,7 +1,7 @@
 package minos.results;
 
-import static minos.json.JsonTrees.requiredText;
-import static minos.json.JsonTrees.textFields;
+import static minos.json.JsonTrees.requiredString;
+import static minos.json.JsonTrees.stringFields;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -21,9 +21,9 @@ import minos.schema.StoredJsonFormat;
  * The content of {@code run.json}: everything that is needed to repeat a run and to check it again.
  *
  * @param failFast whether the first contradiction ends the load
- * @param limits of the check
+ * @param limits resource limits for the check
  * @param cluster describes the cluster; empty until it is up
- * @param knownBug the known bug of the store that the run found, if it did
+ * @param knownBug the known bug of the store that the run found, if any
  */
 public record RunInfo(
     Test test,
@@ -34,7 +34,7 @@ public record RunInfo(
     Map<String, String> cluster,
     Optional<KnownBug> knownBug) {
   /** The entry in the description of the cluster with the time at which the load began. */
-  public static final String BEGAN = "began";
+  public static final String LOAD_START_KEY = "began";
 
   private static final String FAIL_FAST = "failFast";
   private static final String MESSAGES = "messages between nodes";
@@ -46,8 +46,8 @@ public record RunInfo(
   private static final String CHECK_BYTES = "checkBytes";
   private static final String KNOWN_BUG = "knownBug";
 
-  /** A run notices the end of its time with its next task, which comes within this. */
-  private static final Duration LOAD_PRECISION = Duration.ofMillis(100);
+  /** A run notices that its time is up only at its next task, which is at most this much later. */
+  private static final Duration LOAD_DURATION_TOLERANCE = Duration.ofMillis(100);
 
   public RunInfo withCluster(Map<String, String> description) {
     return new RunInfo(test, failFast, limits, started, versions, description, knownBug);
@@ -60,16 +60,16 @@ public record RunInfo(
     return withCluster(description);
   }
 
-  public RunInfo withKnownBug(KnownBug found) {
-    return new RunInfo(test, failFast, limits, started, versions, cluster, Optional.of(found));
+  public RunInfo withKnownBug(KnownBug bug) {
+    return new RunInfo(test, failFast, limits, started, versions, cluster, Optional.of(bug));
   }
 
   /**
    * A copy that names the store.
    *
-   * @param name ignored if it only repeats that of the system or of the user's file
+   * @param name ignored if it only repeats the name of the system or of the user's file
    */
-  public RunInfo ofStore(String name) {
+  public RunInfo withStoreName(String name) {
     boolean isFileName =
         test.deployment().program().stream()
             .anyMatch(word -> word.substring(word.lastIndexOf('/') + 1).startsWith(name + "."));
@@ -82,7 +82,7 @@ public record RunInfo(
   }
 
   /** A copy with another test, which describes the same run. */
-  public RunInfo of(Test other) {
+  public RunInfo withTest(Test other) {
     return new RunInfo(other, failFast, limits, started, versions, cluster, knownBug);
   }
 
@@ -96,17 +96,14 @@ public record RunInfo(
     return withNumber(FLAW_DEVIATIONS, number);
   }
 
-  /**
-   * A copy with the time for which the load has lasted, if faults made that longer than planned.
-   */
-  public RunInfo withLoad(long nanos) {
-    boolean isLonger = Duration.ofNanos(nanos).minus(test.time()).compareTo(LOAD_PRECISION) > 0;
+  /** A copy with the actual duration of the load, if faults made it longer than planned. */
+  public RunInfo withLoadDuration(long nanos) {
+    boolean isLonger =
+        Duration.ofNanos(nanos).minus(test.time()).compareTo(LOAD_DURATION_TOLERANCE) > 0;
     return isLonger ? with(LOAD_NANOS, Long.toString(nanos)) : this;
   }
 
-  /**
-   * The test with the time for which its load has really lasted; later operations are final reads.
-   */
+  /** The test with the actual duration of its load; later operations are final reads. */
   public Test testAsRun() {
     OptionalLong nanos = number(LOAD_NANOS);
     return nanos.isEmpty() ? test : test.withTime(Duration.ofNanos(nanos.getAsLong()));
@@ -116,10 +113,10 @@ public record RunInfo(
    * When the load began; empty if that is unknown. For simulated runs the epoch, since their
    * timestamps are relative to the start.
    */
-  public Optional<Instant> loadBegan() {
+  public Optional<Instant> loadStartTime() {
     return test.isSimulated()
         ? Optional.of(Instant.EPOCH)
-        : Optional.ofNullable(cluster.get(BEGAN)).map(Instant::parse);
+        : Optional.ofNullable(cluster.get(LOAD_START_KEY)).map(Instant::parse);
   }
 
   private RunInfo withNumber(String name, OptionalLong number) {
@@ -127,12 +124,13 @@ public record RunInfo(
   }
 
   /**
-   * A copy for a run that is the smallest of a shrink.
+   * A copy that marks the run as the smallest that shrinking found.
    *
-   * @param how sentences that name the original run, and how often this one failed when repeated
+   * @param shrinkNote sentences that name the original run, and say how often this run failed when
+   *     repeated
    */
-  public RunInfo shrunk(String how) {
-    return with(SHRUNK, how);
+  public RunInfo shrunk(String shrinkNote) {
+    return with(SHRUNK, shrinkNote);
   }
 
   /** How this run was shrunk from another one, in words; empty if it was not. */
@@ -161,14 +159,16 @@ public record RunInfo(
   /**
    * The command that repeats the run.
    *
-   * @param folder of the run, as the user would type it
+   * @param folder the run's folder, as the user would type it
    */
   public String repeatCommand(String folder) {
     return RepeatCommandBuilder.of(test, failFast, limits, folder);
   }
 
   /**
-   * @param folder of the run, as the user would type it
+   * Formats the content of {@code run.json}.
+   *
+   * @param folder the run's folder, as the user would type it
    */
   String toJson(String folder) {
     ObjectNode root = StoredJsonFormat.RUN.newObject();
@@ -184,7 +184,7 @@ public record RunInfo(
     root.set("versions", JsonTrees.tree(versions));
     root.set("cluster", JsonTrees.tree(cluster));
     knownBug.ifPresent(bug -> root.set(KNOWN_BUG, JsonTrees.tree(bug)));
-    return JsonTrees.text(root);
+    return JsonTrees.prettyPrint(root);
   }
 
   /**
@@ -202,15 +202,16 @@ public record RunInfo(
         TestJson.read(root.path("test")),
         root.path("test").path(FAIL_FAST).asBoolean(),
         limits(root.path("test")),
-        Instant.parse(requiredText(root, "started")),
+        Instant.parse(requiredString(root, "started")),
         new SoftwareVersions(
-            requiredText(versions, "minos"),
-            requiredText(versions, "java"),
-            requiredText(versions, "os")),
-        textFields(root.path("cluster")),
+            requiredString(versions, "minos"),
+            requiredString(versions, "java"),
+            requiredString(versions, "os")),
+        stringFields(root.path("cluster")),
         Optional.of(root.path(KNOWN_BUG))
             .filter(JsonNode::isObject)
-            .map(bug -> new KnownBug(requiredText(bug, "violation"), requiredText(bug, "report"))));
+            .map(bug ->
+                new KnownBug(requiredString(bug, "violation"), requiredString(bug, "report"))));
   }
 
   /** Reads the limits of the check; older runs did not record them and get the defaults. */

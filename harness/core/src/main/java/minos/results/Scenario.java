@@ -22,25 +22,25 @@ import minos.schema.StoredJsonFormat;
  * The content of {@code scenario.json}: a shrunk test to keep as a regression test, and how often
  * it has failed.
  *
- * @param about its faults in words, for people
- * @param finding the fingerprint of what it has found; empty before version 0.5.0
+ * @param description a human-readable description of the faults
+ * @param finding the fingerprint of the scenario's finding; empty before version 0.5.0
  */
 public record Scenario(
-    List<String> about, Test test, int failed, int runs, Optional<String> finding) {
+    List<String> description, Test test, int failedRuns, int runs, Optional<String> finding) {
   public static final String FILE = StoredJsonFormat.SCENARIO.file();
 
-  /** The chance that is left, at most, that a fix is confirmed although the bug is still there. */
-  public static final double DOUBT = 0.01;
+  /** The maximum probability of confirming a fix although the bug is still there. */
+  public static final double FALSE_CONFIRMATION_RISK = 0.01;
 
-  /** Creates one that is described by its faults. */
-  public static Scenario of(Test test, int failed, int runs, Optional<String> finding) {
-    List<String> about =
+  /** Creates a scenario with a description generated from its faults. */
+  public static Scenario of(Test test, int failedRuns, int runs, Optional<String> finding) {
+    List<String> description =
         test.faults().script().map(ScriptText::of).orElse(List.of("no fault is needed"));
-    return new Scenario(about, test, failed, runs, finding);
+    return new Scenario(description, test, failedRuns, runs, finding);
   }
 
   public Scenario with(Test other) {
-    return of(other, failed, runs, finding);
+    return of(other, failedRuns, runs, finding);
   }
 
   /** The {@linkplain FaultGroups groups} of its faults. */
@@ -53,72 +53,78 @@ public record Scenario(
 
   public String toJson() {
     ObjectNode root = StoredJsonFormat.SCENARIO.newObject();
-    about.forEach(root.putArray("about")::add);
+    description.forEach(root.putArray("about")::add);
     finding.ifPresent(fingerprint -> root.put("finding", fingerprint));
     TestJson.write(
-        withDefault(test, PowerLossRule.LINUX),
-        root.put("failed", failed).put("runs", runs).putObject("test"));
-    return JsonTrees.text(root);
+        withDefaultRule(test, PowerLossRule.LINUX),
+        root.put("failed", failedRuns).put("runs", runs).putObject("test"));
+    return JsonTrees.prettyPrint(root);
   }
 
   /** Reads a file; empty if it is another kind of JSON file, such as a plain fault script. */
-  public static Optional<Scenario> in(Path file) throws FileAccessException {
+  public static Optional<Scenario> readFile(Path file) throws FileAccessException {
     return RunFolder.readJson(file, StoredJsonFormat.SCENARIO, Scenario::read);
   }
 
   /**
-   * @throws IllegalArgumentException if it has a mistake
+   * Parses a scenario; empty if the JSON is not a scenario.
+   *
+   * @throws IllegalArgumentException if the scenario is invalid
    */
   public static Optional<Scenario> read(JsonNode root) {
-    int failed = root.path("failed").asInt();
+    int failedRuns = root.path("failed").asInt();
     int runs = root.path("runs").asInt();
-    if (failed < 0 || failed > runs) {
+    if (failedRuns < 0 || failedRuns > runs) {
       throw new IllegalArgumentException("'failed' must be from 0 to 'runs'");
     }
     if (!root.has("test") || !root.has("runs")) {
       return Optional.empty();
     }
     Test test = TestJson.read(root.get("test"));
-    // With "scrpt" for "script" it would have no faults, and so confirm any fix.
-    ObjectNode known = JsonTrees.JSON.createObjectNode();
-    TestJson.write(test, known);
+    // With the typo "scrpt" for "script", the scenario would have no faults, and so confirm any
+    // fix.
+    ObjectNode knownFields = JsonTrees.JSON.createObjectNode();
+    TestJson.write(test, knownFields);
     for (Map.Entry<String, JsonNode> field : root.get("test").properties()) {
-      if (!known.has(field.getKey()) && !field.getValue().isEmpty()) {
+      if (!knownFields.has(field.getKey()) && !field.getValue().isEmpty()) {
         throw new IllegalArgumentException("unknown key '" + field.getKey() + "' in 'test'");
       }
     }
-    // Version 0.4.0 had only the rule of POSIX, and did not store it.
+    // Version 0.4.0 had only the POSIX rule for power losses, and did not store it.
     return Optional.of(
         new Scenario(
-            JsonTrees.texts(root.path("about")),
-            withDefault(test, PowerLossRule.POSIX),
-            failed,
+            JsonTrees.strings(root.path("about")),
+            withDefaultRule(test, PowerLossRule.POSIX),
+            failedRuns,
             runs,
             Optional.ofNullable(root.path("finding").textValue())));
   }
 
-  /** Names a rule in the settings of a test that depends on one and has none. */
-  private static Test withDefault(Test test, PowerLossRule rule) {
+  /** Sets the power-loss rule of a test that needs a rule and has none. */
+  private static Test withDefaultRule(Test test, PowerLossRule rule) {
     boolean losesPower =
         test.faults().script().stream()
             .flatMap(script -> script.entries().stream())
             .anyMatch(entry -> FaultGroups.of(entry.fault().type()).equals(FaultGroups.POWER_LOSS));
-    WorkloadSettings named = new WorkloadSettings(Map.of(PowerLossRule.SETTING, rule.label()));
+    WorkloadSettings ruleSetting =
+        new WorkloadSettings(Map.of(PowerLossRule.SETTING, rule.label()));
     return losesPower && test.deployment().world().relaysMessages()
-        ? test.with(test.clients().with(named.and(test.clients().settings())))
+        ? test.with(test.clients().with(ruleSetting.and(test.clients().settings())))
         : test;
   }
 
   /**
-   * Its options, with the types of its faults in place of its script. Chosen ones take precedence,
-   * but not those without which it is another test: suites and JUnit name their defaults for them.
+   * The scenario's options, with its fault types in place of its script. Chosen options take
+   * precedence, except where they would make it a different test: suites and JUnit pass their own
+   * defaults for those options.
    */
   public RunDescription options(RunDescription chosen) {
     boolean isShorter =
         chosen.find(RunOptions.TIME).filter(time -> time.compareTo(test.time()) < 0).isPresent();
-    RunDescription free =
+    RunDescription overrides =
         chosen.without(RunOptions.FAULT_SCRIPT, RunOptions.NODES, RunOptions.WORKLOAD);
-    return (isShorter ? free.without(RunOptions.TIME) : free).withDefaults(recordedOptions());
+    return (isShorter ? overrides.without(RunOptions.TIME) : overrides)
+        .withDefaults(recordedOptions());
   }
 
   private RunDescription recordedOptions() {
@@ -132,21 +138,26 @@ public record Scenario(
         RunDescription.of(test)
             .without(RunOptions.FAULT_SCRIPT, RunOptions.SEED)
             .with(RunOptions.FAULTS, types.isEmpty() ? "none" : String.join(",", types));
-    // Of a schedule, only the load that goes with dense faults is left.
+    // The script replaces the schedule; only the dense schedule is kept, for the load that goes
+    // with it.
     return test.faults().timing().isDense()
         ? options
         : options.without(RunOptions.FAULT_SCHEDULE, RunOptions.FAULT_INTERVAL);
   }
 
-  /** Gives a test that was made of its {@link #options} all that options cannot say. */
-  public Test completed(Test ofOptions) {
-    Deployment deployment = ofOptions.deployment();
-    return ofOptions
+  /**
+   * Completes a test that was built from {@link #options} with everything that options cannot
+   * express.
+   */
+  public Test completeTest(Test fromOptions) {
+    Deployment deployment = fromOptions.deployment();
+    return fromOptions
         .with(
             deployment
                 .apart(test.deployment().latency())
                 .numberedFrom(test.deployment().firstNode()))
-        .with(test.clients().ops().map(ofOptions.clients()::doing).orElse(ofOptions.clients()))
-        .with(ofOptions.faults().scripted(test.faults().script()));
+        .with(
+            test.clients().ops().map(fromOptions.clients()::withOps).orElse(fromOptions.clients()))
+        .with(fromOptions.faults().withScript(test.faults().script()));
   }
 }

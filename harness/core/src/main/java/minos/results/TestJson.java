@@ -1,8 +1,8 @@
 package minos.results;
 
-import static minos.json.JsonTrees.requiredText;
-import static minos.json.JsonTrees.textFields;
-import static minos.json.JsonTrees.texts;
+import static minos.json.JsonTrees.requiredString;
+import static minos.json.JsonTrees.stringFields;
+import static minos.json.JsonTrees.strings;
 import static minos.run.RunOptions.CHECKS;
 import static minos.run.RunOptions.FAULTS;
 import static minos.run.RunOptions.FAULT_SCRIPT;
@@ -47,12 +47,12 @@ import minos.run.RunOptions;
 import minos.run.Test;
 
 /**
- * Reads and writes a test in {@code run.json}. An option has the field of its name, such as {@code
- * faultInterval}, with a number, a boolean or its text.
+ * Reads and writes a test in {@code run.json}. Each option is stored in a field named after it,
+ * such as {@code faultInterval}, as a number, a boolean or a string.
  */
 final class TestJson {
   /** The options whose fields have another name or form. */
-  private static final List<RunOption<?>> SPECIAL =
+  private static final List<RunOption<?>> SPECIAL_OPTIONS =
       List.of(NODES, FAULTS, FAULT_SCRIPT, SET, CHECKS, PART_SEED, FLAW, PROGRAM, VAR, HOSTS);
 
   private static final String SCRIPT = "script";
@@ -73,7 +73,7 @@ final class TestJson {
 
   static void write(Test test, ObjectNode fields) {
     for (RunOption<?> option : RunOptions.all()) {
-      if (!SPECIAL.contains(option)) {
+      if (!SPECIAL_OPTIONS.contains(option)) {
         put(option, test, fields);
       }
     }
@@ -107,63 +107,66 @@ final class TestJson {
   }
 
   private static <T> void put(RunOption<T> option, Test test, ObjectNode fields) {
-    String field = field(option);
+    String field = fieldName(option);
     option
-        .inTest()
+        .valueInTest()
         .apply(test)
         .ifPresent(value -> {
           switch (value) {
             case Boolean flag -> fields.put(field, flag);
             case Double decimal -> fields.put(field, decimal);
-            case Number whole -> fields.put(field, whole.longValue());
+            case Number integer -> fields.put(field, integer.longValue());
             default -> fields.put(field, option.print(value));
           }
         });
   }
 
-  private static String field(RunOption<?> option) {
+  private static String fieldName(RunOption<?> option) {
     return Pattern.compile("-(.)")
         .matcher(option.name())
         .replaceAll(dash -> dash.group(1).toUpperCase(Locale.ROOT));
   }
 
   static Test read(JsonNode fields) {
-    // Their defaults would turn a damaged file into another test.
-    Stream.of("system", "workload", "in", "time").forEach(field -> requiredText(fields, field));
+    // These fields are required: defaults would silently turn a damaged file into a different test.
+    Stream.of("system", "workload", "in", "time").forEach(field -> requiredString(fields, field));
     RunDescription options =
         RunDescription.EMPTY
             .with(NODES, Map.of("", fields.path("nodes").asInt()))
-            .with(FLAW, texts(fields.path("flaws")))
-            .with(HOSTS, texts(fields.path("hosts")))
-            .with(SET, textFields(fields.path(SETTINGS)))
+            .with(FLAW, strings(fields.path("flaws")))
+            .with(HOSTS, strings(fields.path("hosts")))
+            .with(SET, stringFields(fields.path(SETTINGS)))
             .with(PART_SEED, partSeeds(fields.path(PART_SEEDS)));
     for (RunOption<?> option : RunOptions.all()) {
-      String text = fields.path(field(option)).asText();
-      if (!SPECIAL.contains(option) && !text.isEmpty()) {
-        options = options.withText(option, text);
+      String text = fields.path(fieldName(option)).asText();
+      if (!SPECIAL_OPTIONS.contains(option) && !text.isEmpty()) {
+        options = options.withParsed(option, text);
       }
     }
     Test test = Test.of(options);
     Deployment deployment = deployment(test.deployment(), fields);
-    ClientPlan clients = test.clients().promising(isolation(fields.path(ISOLATION).asText()));
+    ClientPlan clients = test.clients().withIsolation(isolation(fields.path(ISOLATION).asText()));
     JsonNode ops = fields.path(OPS);
     return test.with(deployment)
         .with(
             ops.isObject()
-                ? clients.doing(new OpScript(ops(ops.path(LOAD)), ops(ops.path(FINALS))))
+                ? clients.withOps(new OpScript(ops(ops.path(LOAD)), ops(ops.path(FINALS))))
                 : clients)
-        .with(test.faults().scripted(script(fields, deployment)).of(texts(fields.path("faults"))));
+        .with(
+            test.faults()
+                .withScript(script(fields, deployment))
+                .withNames(strings(fields.path("faults"))));
   }
 
-  private static Deployment deployment(Deployment ofOptions, JsonNode fields) {
-    List<Mishap> mishaps = texts(fields.path(MISHAPS)).stream().map(Mishap::parse).toList();
-    return ofOptions
-        .running(texts(fields.path("program")))
-        .apart(ofOptions.latency().map(latency -> latency.but(mishaps)))
+  private static Deployment deployment(Deployment fromOptions, JsonNode fields) {
+    List<Mishap> mishaps = strings(fields.path(MISHAPS)).stream().map(Mishap::parse).toList();
+    return fromOptions
+        .running(strings(fields.path("program")))
+        .apart(fromOptions.latency().map(latency -> latency.but(mishaps)))
         .numberedFrom(fields.path(FIRST_NODE).asInt(1)) // Older runs did not record it.
         .with(
             new Roles(fields.path(ROLES).valueStream().map(TestJson::role).toList()),
-            textFields(fields.path(VARIABLES)));
+            stringFields(fields.path(VARIABLES)));
   }
 
   private static PartSeeds partSeeds(JsonNode seeds) {
@@ -192,9 +195,9 @@ final class TestJson {
 
   private static NodeRole role(JsonNode fields) {
     return new NodeRole(
-        requiredText(fields, "name"),
-        texts(fields.path("nodes")),
-        NodeRole.Use.valueOf(requiredText(fields, "use").toUpperCase(Locale.ROOT)),
+        requiredString(fields, "name"),
+        strings(fields.path("nodes")),
+        NodeRole.Use.valueOf(requiredString(fields, "use").toUpperCase(Locale.ROOT)),
         fields.path("clients").asBoolean(),
         fields.path("leader").asBoolean());
   }
@@ -211,7 +214,7 @@ final class TestJson {
     return Optional.ofNullable(fields.get(SCRIPT))
         .map(script ->
             new FaultScript(
-                requiredText(fields, SCRIPT_SOURCE),
+                requiredString(fields, SCRIPT_SOURCE),
                 FaultScriptJson.entries(script, deployment.nodeNames()),
                 fields.path(SCRIPT_REPEATS).asBoolean()));
   }
@@ -219,7 +222,7 @@ final class TestJson {
   /** Writes operations in the format of the history. */
   private static void put(OpScript script, ObjectNode fields) {
     Function<List<Op>, List<JsonNode>> trees =
-        ops -> ops.stream().map(JsonLines::line).map(JsonTrees::parseOwn).toList();
+        ops -> ops.stream().map(JsonLines::line).map(JsonTrees::parseTrusted).toList();
     fields.putArray(LOAD).addAll(trees.apply(script.load()));
     fields.putArray(FINALS).addAll(trees.apply(script.finals()));
   }
@@ -230,7 +233,8 @@ final class TestJson {
     for (JsonNode each : array) {
       byte[] line = each.toString().getBytes(StandardCharsets.UTF_8);
       try {
-        ops.addAll(HistoryReader.readOwn(new ByteArrayInputStream(line), "ops").history().ops());
+        ops.addAll(
+            HistoryReader.readMinosHistory(new ByteArrayInputStream(line), "ops").history().ops());
       } catch (IOException | MalformedHistoryException e) {
         throw new IllegalArgumentException("not an operation: " + each + ": " + e.getMessage(), e);
       }

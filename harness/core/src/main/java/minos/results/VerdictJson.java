@@ -33,7 +33,7 @@ public final class VerdictJson {
   private VerdictJson() {}
 
   public static String of(Verdict verdict, long checkNanos) {
-    return JsonTrees.text(tree(verdict, Optional.empty(), checkNanos));
+    return JsonTrees.prettyPrint(tree(verdict, Optional.empty(), checkNanos));
   }
 
   /** The verdict of a run, with what the run has tested. */
@@ -55,7 +55,7 @@ public final class VerdictJson {
     fill(tested, coverage.depth());
     NotTestedText.sentences(coverage.notTested()).forEach(tested.putArray("advice")::add);
     NotTestedJson.write(coverage.notTested(), root);
-    return JsonTrees.text(root);
+    return JsonTrees.prettyPrint(root);
   }
 
   private static ObjectNode tree(Verdict verdict, Optional<StoreFailure> failure, long checkNanos) {
@@ -67,7 +67,7 @@ public final class VerdictJson {
   }
 
   private static void fillSecondOpinion(ObjectNode root, Verdict verdict) {
-    SecondOpinion.in(verdict)
+    SecondOpinion.findIn(verdict)
         .ifPresent(opinion ->
             root.putObject("secondOpinion")
                 .put("checker", opinion.knossos().checker())
@@ -87,7 +87,7 @@ public final class VerdictJson {
    * @param omissions what the history lacks because malformed lines were ignored
    * @param jepsen the verdict that Jepsen stored beside the history, if it did
    */
-  public record Subject(
+  public record CheckedFile(
       String file,
       String model,
       String modelFrom,
@@ -97,31 +97,31 @@ public final class VerdictJson {
       Optional<JepsenResults> jepsen) {}
 
   /** Formats the output of {@code minos check --json}: one line, with its line break. */
-  public static String line(Subject subject, Verdict verdict, long checkNanos) {
-    ObjectNode root = StoredJsonFormat.CHECK.newObject().put("file", subject.file());
-    root.put("model", subject.model()).put("modelFrom", subject.modelFrom());
-    root.put("operations", subject.operations()).put("objects", subject.objects());
-    root.put("skipped", subject.omissions().lines());
-    if (subject.omissions().lines() > 0) {
+  public static String line(CheckedFile checkedFile, Verdict verdict, long checkNanos) {
+    ObjectNode root = StoredJsonFormat.CHECK.newObject().put("file", checkedFile.file());
+    root.put("model", checkedFile.model()).put("modelFrom", checkedFile.modelFrom());
+    root.put("operations", checkedFile.operations()).put("objects", checkedFile.objects());
+    root.put("skipped", checkedFile.omissions().lines());
+    if (checkedFile.omissions().lines() > 0) {
       ObjectNode omitted = root.putObject("omitted");
-      subject.omissions().byLabel().forEach(omitted::put);
+      checkedFile.omissions().byLabel().forEach(omitted::put);
     }
     fill(root, verdict);
     fillSecondOpinion(root, verdict);
-    subject
+    checkedFile
         .jepsen()
-        .ifPresent(theirs -> {
-          ObjectNode jepsen = root.putObject("jepsen").put("verdict", theirs.validity());
-          jepsen.put("agrees", agrees(theirs, verdict.validity()));
-          theirs.checkers().forEach(jepsen.putArray("checkers")::add);
+        .ifPresent(jepsenResults -> {
+          ObjectNode jepsen = root.putObject("jepsen").put("verdict", jepsenResults.validity());
+          jepsen.put("agrees", agrees(jepsenResults, verdict.validity()));
+          jepsenResults.checkers().forEach(jepsen.putArray("checkers")::add);
         });
     root.put("checkMillis", checkNanos / 1_000_000);
     return root + "\n";
   }
 
   /** Whether Jepsen came to the same verdict. */
-  public static boolean agrees(JepsenResults theirs, Validity validity) {
-    return theirs.validity().equals(label(validity));
+  public static boolean agrees(JepsenResults jepsenResults, Validity validity) {
+    return jepsenResults.validity().equals(label(validity));
   }
 
   /** Takes the place of {@link #line} for a history that could not be read. */
@@ -143,7 +143,7 @@ public final class VerdictJson {
    *
    * @return empty without a verdict.json: the run was aborted
    */
-  public static Optional<Outcome> ofRun(RunFolder folder) throws FileAccessException {
+  public static Optional<Outcome> readRunOutcome(RunFolder folder) throws FileAccessException {
     return folder
         .readJson(StoredJsonFormat.VERDICT, root -> OutcomeJson.read(read(root), root))
         .flatMap(outcome -> outcome);
@@ -151,12 +151,12 @@ public final class VerdictJson {
 
   /** Reads whether a run was valid; empty without a verdict.json. */
   public static Optional<Validity> validity(RunFolder folder) throws FileAccessException {
-    return whole(folder).map(Verdict::validity);
+    return readVerdict(folder).map(Verdict::validity);
   }
 
   /** The reasons for the verdict of a run; empty without a verdict.json. */
   public static List<String> reasons(RunFolder folder) throws FileAccessException {
-    return whole(folder).map(Verdict::reasons).orElse(List.of());
+    return readVerdict(folder).map(Verdict::reasons).orElse(List.of());
   }
 
   /** When the operations of {@link Depth.Ballast#contradiction} ended. */
@@ -169,15 +169,15 @@ public final class VerdictJson {
         .toList();
   }
 
-  /** The indices of the operations that fit no order, one for each object that failed. */
-  public static Set<Long> refused(RunFolder folder) throws FileAccessException {
+  /** The indices of the operations that fit no valid order, one for each object that failed. */
+  public static Set<Long> rejectedOpIndices(RunFolder folder) throws FileAccessException {
     return folder.readJson(StoredJsonFormat.VERDICT, root -> root.findValues("refused")).stream()
         .flatMap(List::stream)
         .map(JsonNode::asLong)
         .collect(Collectors.toSet());
   }
 
-  private static Optional<Verdict> whole(RunFolder folder) throws FileAccessException {
+  private static Optional<Verdict> readVerdict(RunFolder folder) throws FileAccessException {
     return folder.readJson(StoredJsonFormat.VERDICT, VerdictJson::read);
   }
 
@@ -202,7 +202,9 @@ public final class VerdictJson {
   private static void fill(ObjectNode node, Verdict verdict) {
     node.put("verdict", label(verdict.validity())).put("checker", verdict.checker());
     verdict.reasons().forEach(node.putArray("reasons")::add);
-    verdict.counterexample().ifPresent(found -> fill(node.putObject("counterexample"), found));
+    verdict
+        .counterexample()
+        .ifPresent(counterexample -> fill(node.putObject("counterexample"), counterexample));
     if (!verdict.parts().isEmpty()) {
       var parts = node.putArray("parts");
       verdict.parts().forEach(part -> fill(parts.addObject(), part));
@@ -210,19 +212,19 @@ public final class VerdictJson {
   }
 
   /** Identifies operations by the index of their invocation in the history. */
-  private static void fill(ObjectNode node, Counterexample found) {
-    node.put("refused", found.refused().invocation().index());
+  private static void fill(ObjectNode node, Counterexample counterexample) {
+    node.put("refused", counterexample.refused().invocation().index());
     var core = node.putArray("core");
-    found.core().forEach(operation -> core.add(operation.invocation().index()));
-    found.possible().forEach(node.putArray("possible")::add);
-    node.put("rule", found.certificate().rule());
+    counterexample.core().forEach(operation -> core.add(operation.invocation().index()));
+    counterexample.possible().forEach(node.putArray("possible")::add);
+    node.put("rule", counterexample.certificate().rule());
   }
 
   private static Verdict read(JsonNode node) {
     return new Verdict(
         Validity.valueOf(node.path("verdict").asText().toUpperCase(Locale.ROOT)),
         node.path("checker").asText(),
-        JsonTrees.texts(node.path("reasons")),
+        JsonTrees.strings(node.path("reasons")),
         node.path("parts").valueStream().map(VerdictJson::read).toList());
   }
 }

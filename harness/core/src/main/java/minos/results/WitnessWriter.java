@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Writes a linearization of a history as JSON lines: the operations on each object, in the order in
- * which they took effect. Without any, there is no file.
+ * which they took effect. If no witness is added, no file is left.
  */
 public final class WitnessWriter implements AutoCloseable {
   private final Path file;
@@ -36,7 +36,7 @@ public final class WitnessWriter implements AutoCloseable {
         out.newLine();
       }
     } catch (IOException e) {
-      throw FileAccessException.writingNamed(file, e);
+      throw FileAccessException.writingUserFile(file, e);
     }
   }
 
@@ -62,11 +62,11 @@ public final class WitnessWriter implements AutoCloseable {
       if (out != null) {
         out.close();
       } else if (Files.isRegularFile(file)) {
-        // It would look like the result of this check.
+        // An old file would look like the result of this check.
         Files.delete(file);
       }
     } catch (IOException e) {
-      throw FileAccessException.writingNamed(file, e);
+      throw FileAccessException.writingUserFile(file, e);
     }
   }
 }

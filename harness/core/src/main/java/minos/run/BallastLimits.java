@@ -4,23 +4,26 @@ import java.util.Optional;
 import java.util.OptionalInt;
 
 /**
- * The ballast that a store takes.
+ * The ballast that a store accepts.
  *
- * @param valueBytes size of the largest value; 0 for numbers only, empty for no ballast at all
- * @param reason why there is no more; empty if the store takes all that the test asks for
- * @param isSuspect whether the store has acknowledged a value of that size, and then returned
+ * @param valueBytes size of the largest value; 0 for integers only, empty for no ballast at all
+ * @param reason why the ballast is limited; empty if the store accepts all that the test asks for
+ * @param suspectsCorruption whether the store acknowledged a value of that size, and then returned
  *     something else
  */
 public record BallastLimits(
-    OptionalInt valueBytes, boolean deletes, Optional<String> reason, boolean isSuspect) {
+    OptionalInt valueBytes,
+    boolean supportsDeletes,
+    Optional<String> reason,
+    boolean suspectsCorruption) {
   public static final BallastLimits OFF =
       new BallastLimits(OptionalInt.empty(), false, Optional.empty());
 
   /** The default of the setting {@link WorkloadSettings#BALLAST}. */
-  public static final MemorySize USUAL_SIZE = new MemorySize(1 << 20);
+  public static final MemorySize DEFAULT_VALUE_SIZE = new MemorySize(1 << 20);
 
-  public BallastLimits(OptionalInt valueBytes, boolean deletes, Optional<String> reason) {
-    this(valueBytes, deletes, reason, false);
+  public BallastLimits(OptionalInt valueBytes, boolean supportsDeletes, Optional<String> reason) {
+    this(valueBytes, supportsDeletes, reason, false);
   }
 
   public static BallastLimits none(String reason) {
@@ -28,7 +31,7 @@ public record BallastLimits(
   }
 
   /** Formats {@code 16 bytes}, {@code 128 KB} or {@code 1 MB}, rounded down. */
-  public static String size(long bytes) {
+  public static String formatSize(long bytes) {
     if (bytes < 1 << 10) {
       return bytes + " bytes";
     }

@@ -7,11 +7,11 @@ import minos.check.anomaly.Isolation;
  * What clients do during a run: workload, concurrency and rate.
  *
  * @param concurrency number of clients
- * @param rate operations per second of all clients; 0 for as fast as possible
+ * @param rate operations per second over all clients; 0 for as fast as possible
  * @param keys number of objects
- * @param ops exact operations to replay; empty for those of the workload
- * @param isolation what transactions are checked for
- * @param settings of the workload
+ * @param ops exact operations to replay; empty if the workload generates them
+ * @param isolation the isolation level that transactions are checked for
+ * @param settings the workload's settings
  */
 public record ClientPlan(
     String workload,
@@ -23,10 +23,10 @@ public record ClientPlan(
     WorkloadSettings settings) {
 
   public ClientPlan {
-    if (ops.map(OpScript::places).orElse(0) > concurrency) {
+    if (ops.map(OpScript::clientCount).orElse(0) > concurrency) {
       throw new IllegalArgumentException(
           "%d clients cannot replay the operations of %d clients"
-              .formatted(concurrency, ops.get().places()));
+              .formatted(concurrency, ops.get().clientCount()));
     }
   }
 
@@ -51,30 +51,30 @@ public record ClientPlan(
   }
 
   /** A copy with another workload. */
-  public ClientPlan of(String other) {
+  public ClientPlan withWorkload(String other) {
     return new ClientPlan(other, concurrency, rate, keys, Optional.empty(), isolation, settings);
   }
 
   /** A copy in which clients replay these operations. */
-  public ClientPlan doing(OpScript script) {
+  public ClientPlan withOps(OpScript script) {
     return new ClientPlan(
         workload, concurrency, rate, keys, Optional.of(script), isolation, settings);
   }
 
   /** A copy that is slower by this factor. */
-  public ClientPlan slower(int times) {
-    return ops.map(script -> doing(script.slower(times))).orElse(this);
+  public ClientPlan slowedBy(int factor) {
+    return ops.map(script -> withOps(script.slowedBy(factor))).orElse(this);
   }
 
   /** A copy whose transactions are checked for another isolation level. */
-  public ClientPlan promising(Isolation other) {
+  public ClientPlan withIsolation(Isolation other) {
     return new ClientPlan(workload, concurrency, rate, keys, ops, other, settings);
   }
 
   /**
    * The options of the workload.
    *
-   * @param seed of the workload
+   * @param seed the workload's random seed
    */
   public Workload.Options options(long seed) {
     return new Workload.Options(keys, concurrency, seed, isolation, settings);

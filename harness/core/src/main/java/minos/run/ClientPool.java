@@ -11,11 +11,11 @@ public interface ClientPool {
   @Nullable Integer nextFree();
 
   /** Starts an operation on the next free client. */
-  void begin(Invocation invocation, Consumer<Completion> ended);
+  void begin(Invocation invocation, Consumer<Completion> onCompletion);
 
   /** Sets the task that runs whenever a client becomes free. */
   void onFree(Runnable task);
 
   /** The number of operations that have not ended yet. */
-  int open();
+  int pendingCount();
 }

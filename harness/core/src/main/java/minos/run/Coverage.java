@@ -9,9 +9,9 @@ import minos.untested.NotTested;
 /**
  * What the clients of a run have tested.
  *
- * @param nodes successful operations of each node, in the order of the cluster; empty if clients do
- *     not tell which node answered
- * @param total those of all nodes
+ * @param nodes successful operations by node, in the order of the cluster; empty if clients do not
+ *     report which node answered
+ * @param total successful operations on all nodes
  * @param leaderChanges how often another node became leader; empty if no leader was ever known
  * @param depth what was tested outside the history
  * @param notTested what the run has left out, the most important first
@@ -38,9 +38,11 @@ public record Coverage(
   /**
    * Numbers of objects that were read after the last healing.
    *
-   * @param changed those with a change that was not refused; a workload without keys has one
-   * @param anywhere those of them that some node has shown
-   * @param byNode those that each node has shown; empty if clients choose their nodes themselves
+   * @param changed objects with a change that was not refused; a workload without keys has one
+   *     object
+   * @param anywhere changed objects that were read from at least one node
+   * @param byNode changed objects that were read from each node; empty if clients choose their
+   *     nodes themselves
    */
   public record ReadBack(long changed, long anywhere, Map<String, Long> byNode) {}
 
@@ -54,7 +56,10 @@ public record Coverage(
   }
 
   /**
-   * @param successes by the name of the node; others count only for the total
+   * Creates the coverage from the counts of successful operations.
+   *
+   * @param successes counts by node name; names that are not in {@code names} count only for the
+   *     total
    */
   public static Coverage of(
       List<String> names,

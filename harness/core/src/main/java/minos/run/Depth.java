@@ -31,11 +31,13 @@ public record Depth(
   public static final String REPLICAS = "replicas";
 
   /**
-   * @param changes those that were acknowledged, with deletes
-   * @param largestBytes of the acknowledged values; 0 if all were numbers
-   * @param readBack the keys that some node has shown after the healing
-   * @param readBackAt the nodes that have shown all keys
-   * @param contradiction the first wrong read, after the change that it should have shown
+   * The results of the ballast load.
+   *
+   * @param changes acknowledged writes and deletes
+   * @param largestBytes size of the largest acknowledged value; 0 if all were integers
+   * @param readBack the number of keys that were read from at least one node after the healing
+   * @param readBackAt the nodes from which all keys were read
+   * @param contradiction the first wrong read, preceded by the change that it should have returned
    */
   public record Ballast(
       long changes,
@@ -48,7 +50,7 @@ public record Depth(
     public static final Ballast NONE = new Ballast(0, 0, 0, 0, 0, List.of(), List.of());
   }
 
-  /** An operation on ballast in words, and when it ended. */
+  /** The description of a ballast operation, and when it ended. */
   public record Answer(long nanos, String what) {}
 
   public long count(StoreEvent.Kind kind) {

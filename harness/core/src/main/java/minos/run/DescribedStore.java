@@ -4,7 +4,9 @@ import java.util.List;
 import minos.fault.Fault;
 import minos.untested.NotTested;
 
-/** A system that the user has described, and that therefore knows what a run should have tested. */
+/**
+ * A system with a user's store description, from which Minos knows what a run should have tested.
+ */
 public interface DescribedStore {
   /**
    * Whether the description has keys that only serve faults of this family, such as {@code files}.

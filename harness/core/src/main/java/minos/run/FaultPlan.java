@@ -33,12 +33,12 @@ public record FaultPlan(
     List<NamedFaults> unscheduled,
     StoreMemory memory) {
 
-  static FaultPlan of(Test test, FaultSupport support, boolean tellsWhoLeads) {
+  static FaultPlan of(Test test, FaultSupport support, boolean reportsLeader) {
     FaultSelection selected = test.faults();
     List<NamedFaults> kinds = selected.scheduled(support);
     Seed seed = new Seed(test.seed(Part.FAULTS));
     return new FaultPlan(
-        tellsWhoLeads ? kinds : kinds.stream().map(NamedFaults::withoutLeader).distinct().toList(),
+        reportsLeader ? kinds : kinds.stream().map(NamedFaults::withoutLeader).distinct().toList(),
         selected
             .script()
             .map(FaultScript::schedule)
@@ -46,8 +46,8 @@ public record FaultPlan(
                 selected.timing().schedule(kinds, test.roles(), test.time(), seed.child("faults"))),
         selected.script(),
         seed.child("nemesis"),
-        tellsWhoLeads,
-        !ExcludedFaults.others(selected.names()).equals(List.of(NamedFaults.AVAILABLE)),
+        reportsLeader,
+        !ExcludedFaults.withoutExclusions(selected.names()).equals(List.of(NamedFaults.AVAILABLE)),
         selected.unscheduled(support),
         new StoreMemory());
   }

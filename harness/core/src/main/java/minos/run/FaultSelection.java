@@ -10,16 +10,16 @@ import minos.fault.schedule.FaultScript;
 import minos.fault.schedule.FaultTiming;
 
 /**
- * The faults that the user selected, and what has to be true after they are healed. It is stored
- * with a run and opens without the store. Which faults a name stands for depends on the cluster:
- * see {@link FaultPlan}.
+ * The faults that the user selected, and what has to be true after they are healed. The selection
+ * is stored with a run, and can be loaded without the store. Which faults a name selects depends on
+ * the cluster: see {@link FaultPlan}.
  *
- * @param names as {@code --faults} takes them; empty for no faults
- * @param script exact faults with times and targets; empty for random faults of {@code names}
- * @param timing of random faults
+ * @param names as in {@code --faults}; empty for no faults
+ * @param script exact faults with times and targets; empty for random faults from {@code names}
+ * @param timing the timing of random faults
  * @param recovery the time in which the store has to serve clients again once all faults are
  *     healed; empty if that was not promised
- * @param checksNodes whether failures of nodes that clients may not notice make the run invalid
+ * @param checksNodes whether node failures that clients may not notice make the run invalid
  */
 public record FaultSelection(
     List<String> names,
@@ -57,14 +57,17 @@ public record FaultSelection(
     return timing.pattern().conflict(resolve(support), support.nodes());
   }
 
-  /** The selected faults for which the script or the schedule has a place. */
+  /** The selected faults that the script or the schedule uses. */
   public List<NamedFaults> scheduled(FaultSupport support) {
     return script
         .map(FaultScript::kinds)
         .orElseGet(() -> timing.pattern().used(resolve(support), support.nodes()));
   }
 
-  /** The others, as far as the user named them; {@code all} and {@code available} name none. */
+  /**
+   * The faults that the user named but the schedule does not use; {@code all} and {@code available}
+   * do not count as naming a fault.
+   */
   List<NamedFaults> unscheduled(FaultSupport support) {
     if (script.isPresent()) {
       return List.of();
@@ -76,10 +79,10 @@ public record FaultSelection(
   }
 
   /**
-   * Refuses to go on if these faults cannot be injected. Without a fault that the user selected by
-   * its name, a run would not be what the user asked for.
+   * Throws if these faults cannot be injected. Without a fault that the user selected by name, a
+   * run would not be what the user asked for.
    */
-  public void require(FaultSupport support) throws ClusterFailed {
+  public void requireInjectable(FaultSupport support) throws ClusterFailed {
     try {
       Optional<String> conflict = conflict(support);
       if (conflict.isPresent()) {
@@ -90,24 +93,24 @@ public record FaultSelection(
     }
   }
 
-  /** As {@code --faults} takes them. */
+  /** The names as a value of {@code --faults}. */
   public String label() {
     return names.isEmpty() ? "none" : String.join(",", names);
   }
 
   /** A copy that injects exactly the faults of a script; no faults without one. */
-  public FaultSelection scripted(Optional<FaultScript> other) {
+  public FaultSelection withScript(Optional<FaultScript> other) {
     return new FaultSelection(
         other.map(FaultScript::labels).orElse(List.of()), other, timing, recovery, checksNodes);
   }
 
   /** A copy with other faults and the same timing. */
-  public FaultSelection of(List<String> others) {
+  public FaultSelection withNames(List<String> others) {
     return new FaultSelection(others, script, timing, recovery, checksNodes);
   }
 
-  /** A copy that also checks the nodes, if that is wanted. */
-  public FaultSelection checkingNodes(boolean wanted) {
+  /** A copy that also checks the nodes, if {@code wanted} is true. */
+  public FaultSelection withNodeChecks(boolean wanted) {
     return new FaultSelection(names, script, timing, recovery, checksNodes || wanted);
   }
 }

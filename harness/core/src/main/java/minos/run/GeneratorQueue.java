@@ -23,36 +23,42 @@ public final class GeneratorQueue {
    * The maximum number of operations to start in one task of the event loop, so that other tasks
    * get their turn.
    */
-  private static final int BURST = 64;
+  private static final int STEPS_PER_TASK_MAX = 64;
 
   /**
-   * The shortest real wait that is worth waking the loop; what is due meanwhile starts together.
+   * The shortest real-time wait that is worth waking the loop for; operations that become due
+   * within it start together.
    */
   private static final long TICK_NANOS = 1_000_000;
 
   private final ClientPool clients;
   private final Time time;
   private final LongSupplier clock;
-  private final Consumer<Invocation> begin;
-  private final ArrayDeque<Generator> todo = new ArrayDeque<>();
+  private final Consumer<Invocation> startOperation;
+  private final ArrayDeque<Generator> generators = new ArrayDeque<>();
   private LongUnaryOperator delay = now -> 0;
   private LongConsumer onPause = nanos -> {};
   private Time.@Nullable Timer timer;
   private boolean pumping;
 
   /**
-   * @param clock the one that the generators go by
-   * @param begin starts an operation on the next free client
+   * Creates an empty queue.
+   *
+   * @param clock the time that the generators see
+   * @param startOperation starts an operation on the next free client
    */
   public GeneratorQueue(
-      ClientPool clients, Time time, LongSupplier clock, Consumer<Invocation> begin) {
+      ClientPool clients, Time time, LongSupplier clock, Consumer<Invocation> startOperation) {
     this.clients = clients;
     this.time = time;
     this.clock = clock;
-    this.begin = begin;
+    this.startOperation = startOperation;
   }
 
-  /** Sets a function from the time to how long the next operation has to wait, in nanoseconds. */
+  /**
+   * Sets a function that maps the current time to the delay before the next operation, in
+   * nanoseconds.
+   */
   public void delayBy(LongUnaryOperator nanos) {
     delay = nanos;
   }
@@ -70,40 +76,42 @@ public final class GeneratorQueue {
 
   /** Adds a generator, which starts when all earlier ones have ended. */
   public void add(Generator generator) {
-    todo.add(generator);
+    generators.add(generator);
     pump();
   }
 
   /** The generators that have not ended yet. */
-  public List<Generator> left() {
-    return List.copyOf(todo);
+  public List<Generator> remaining() {
+    return List.copyOf(generators);
   }
 
   public void surge(int factor) {
-    if (!todo.isEmpty()) {
-      todo.addFirst(todo.remove().surge(factor));
+    if (!generators.isEmpty()) {
+      generators.addFirst(generators.remove().surge(factor));
       stopWaiting();
       pump();
     }
   }
 
   /**
-   * Starts what the generator wants {@linkplain Generator#after after} a success, if clients are
-   * free.
+   * Starts the generator's {@linkplain Generator#after follow-up operations} after a success, if
+   * clients are free.
    */
   public void followUp(
-      Invocation invocation, Completion completion, BiConsumer<Invocation, Completion> ended) {
-    if (completion.type() == Op.Type.OK && !todo.isEmpty()) {
-      for (Invocation next : todo.getFirst().after(invocation)) {
+      Invocation invocation,
+      Completion completion,
+      BiConsumer<Invocation, Completion> onCompletion) {
+    if (completion.type() == Op.Type.OK && !generators.isEmpty()) {
+      for (Invocation next : generators.getFirst().after(invocation)) {
         if (clients.nextFree() != null) {
-          clients.begin(next, answer -> ended.accept(next, answer));
+          clients.begin(next, answer -> onCompletion.accept(next, answer));
         }
       }
     }
   }
 
   public void clear() {
-    todo.clear();
+    generators.clear();
     stopWaiting();
   }
 
@@ -115,7 +123,7 @@ public final class GeneratorQueue {
   }
 
   public boolean isEmpty() {
-    return todo.isEmpty();
+    return generators.isEmpty();
   }
 
   private void pump() {
@@ -125,7 +133,7 @@ public final class GeneratorQueue {
     }
     pumping = true;
     try {
-      for (int left = BURST; left > 0 && canStep(); left--) {
+      for (int left = STEPS_PER_TASK_MAX; left > 0 && canStep(); left--) {
         step();
       }
     } finally {
@@ -137,7 +145,7 @@ public final class GeneratorQueue {
   }
 
   private boolean canStep() {
-    return timer == null && !todo.isEmpty() && clients.nextFree() != null;
+    return timer == null && !generators.isEmpty() && clients.nextFree() != null;
   }
 
   private void step() {
@@ -151,13 +159,13 @@ public final class GeneratorQueue {
       wakeIn(wait);
       return;
     }
-    switch (todo.remove().next(new Context(now, process))) {
+    switch (generators.remove().next(new Context(now, process))) {
       case Next.Invoke(Invocation generated, Generator rest) -> {
-        todo.addFirst(rest);
-        begin.accept(generated);
+        generators.addFirst(rest);
+        startOperation.accept(generated);
       }
       case Next.Wait(long until, Generator rest) -> {
-        todo.addFirst(rest);
+        generators.addFirst(rest);
         onPause.accept(until - now);
         wakeIn(Math.max(time instanceof RealTime ? TICK_NANOS : 1, until - now));
       }

@@ -6,7 +6,9 @@ import java.util.Locale;
 public record MemorySize(long bytes) {
 
   /**
-   * @throws IllegalArgumentException if the text is malformed; the message says what was expected
+   * Parses an amount such as {@code 256m}.
+   *
+   * @throws IllegalArgumentException if the string is malformed; the message says what was expected
    */
   public static MemorySize parse(String text) {
     String lower = text.toLowerCase(Locale.ROOT);

@@ -10,14 +10,13 @@ import minos.generate.Generator;
 import minos.generate.Seed;
 
 /**
- * Lets clients continue at another node before some of their reads, also during a fault: what a
+ * Makes clients switch to another node before some of their reads, even during a fault: what a
  * client has seen at one node must hold at the next. After a change, the reads of other clients go
  * to different nodes, and at the end every object is read at each node.
  *
- * <p>Clients switch only before reads, since a read that the next node does not answer leaves no
- * doubt about the state.
+ * <p>Clients switch only before reads, since an unanswered read does not make the state uncertain.
  *
- * @param reads average number of reads of a client at one node
+ * @param reads average number of reads that a client sends to a node before switching
  * @param nodes names of the nodes
  * @param operations the operations of the workload
  */
@@ -30,7 +29,7 @@ public record NodeSwitches(Seed seed, int reads, List<String> nodes, Generator o
       case Next.Invoke(Invocation invocation, Generator rest) ->
           new Next.Invoke(
               isRead(invocation) && seed.child("switch").below(reads) == 0
-                  ? at(seed.child("node").pick(nodes), invocation)
+                  ? routeTo(seed.child("node").pick(nodes), invocation)
                   : invocation,
               new NodeSwitches(seed.next(), reads, nodes, rest));
       case Next.Wait(long until, Generator rest) ->
@@ -41,10 +40,10 @@ public record NodeSwitches(Seed seed, int reads, List<String> nodes, Generator o
 
   @Override
   public List<Invocation> after(Invocation succeeded) {
-    List<Invocation> more = operations.after(succeeded);
+    List<Invocation> followUps = operations.after(succeeded);
     int first = seed.child("after").below(nodes.size());
-    return IntStream.range(0, more.size())
-        .mapToObj(i -> at(nodes.get((first + i) % nodes.size()), more.get(i)))
+    return IntStream.range(0, followUps.size())
+        .mapToObj(i -> routeTo(nodes.get((first + i) % nodes.size()), followUps.get(i)))
         .toList();
   }
 
@@ -64,7 +63,7 @@ public record NodeSwitches(Seed seed, int reads, List<String> nodes, Generator o
   }
 
   /** A copy that the client may send to any node. */
-  public static Invocation anywhere(Invocation invocation) {
+  public static Invocation routeAnywhere(Invocation invocation) {
     if (!invocation.extra().containsKey(Client.CONTINUE_AT)) {
       return invocation;
     }
@@ -80,35 +79,38 @@ public record NodeSwitches(Seed seed, int reads, List<String> nodes, Generator o
   }
 
   /** A copy that the client sends to this node. */
-  public static Invocation at(String node, Invocation invocation) {
+  public static Invocation routeTo(String node, Invocation invocation) {
     Map<String, Object> extra = new HashMap<>(invocation.extra());
     extra.put(Client.CONTINUE_AT, node);
     return new Invocation(invocation.f(), invocation.key(), invocation.value(), extra);
   }
 
   /**
-   * @param due copies of the latest read that have not started yet
+   * Repeats each read at every node.
+   *
+   * @param pendingCopies copies of the latest read that have not started yet
    */
-  private record AtEachNode(List<String> nodes, List<Invocation> due, Generator reads)
+  private record AtEachNode(List<String> nodes, List<Invocation> pendingCopies, Generator reads)
       implements Generator {
     @Override
     public Next next(Context context) {
-      if (!due.isEmpty()) {
+      if (!pendingCopies.isEmpty()) {
         return new Next.Invoke(
-            due.getFirst(), new AtEachNode(nodes, due.subList(1, due.size()), reads));
+            pendingCopies.getFirst(),
+            new AtEachNode(nodes, pendingCopies.subList(1, pendingCopies.size()), reads));
       }
       return switch (reads.next(context)) {
         case Next.Invoke(Invocation invocation, Generator rest) -> {
           List<Invocation> copies = new ArrayList<>();
           if (isRead(invocation) && !invocation.extra().containsKey(Client.CONTINUE_AT)) {
-            nodes.forEach(node -> copies.add(at(node, invocation)));
+            nodes.forEach(node -> copies.add(routeTo(node, invocation)));
           } else {
             copies.add(invocation);
           }
           yield new AtEachNode(nodes, copies, rest).next(context);
         }
         case Next.Wait(long until, Generator rest) ->
-            new Next.Wait(until, new AtEachNode(nodes, due, rest));
+            new Next.Wait(until, new AtEachNode(nodes, pendingCopies, rest));
         case Next.Done done -> done;
       };
     }

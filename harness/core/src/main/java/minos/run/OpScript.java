@@ -10,9 +10,10 @@ import minos.history.Op;
  * The operations of an earlier run, to be replayed exactly: each with its time and its client. The
  * process of each invocation is the number of its client, from 0.
  *
- * @param load in the order of their times; an operation waits if its client is busy
- * @param finals final reads, in their order, each repeated until it succeeds; their times and
- *     processes are ignored
+ * @param load the operations of the load phase, ordered by time; an operation waits if its client
+ *     is busy
+ * @param finals final reads, in order, each repeated until it succeeds; their times and processes
+ *     are ignored
  */
 public record OpScript(List<Op> load, List<Op> finals) {
   public OpScript {
@@ -21,15 +22,15 @@ public record OpScript(List<Op> load, List<Op> finals) {
   }
 
   /** The number of clients. */
-  int places() {
+  int clientCount() {
     return load.stream().mapToInt(Op::process).max().orElse(0) + 1;
   }
 
   /** A copy that is slower by this factor. */
-  OpScript slower(int times) {
+  OpScript slowedBy(int factor) {
     return new OpScript(
         load.stream()
-            .map(op -> invocation(op).op(op.index(), times * op.time(), op.process()))
+            .map(op -> invocation(op).op(op.index(), factor * op.time(), op.process()))
             .toList(),
         finals);
   }

@@ -8,15 +8,15 @@ import minos.history.Op;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What an operation does to the objects of a store. An operation that Minos does not know, such as
- * one of a user's workload, may do both.
+ * What an operation does to the objects of a store. An operation that Minos does not know, for
+ * example from a user's workload, may both read and change.
  *
- * @param reads whether its result shows the state of the objects
- * @param changes whether it may change them
+ * @param reads whether the result reveals the state of the objects
+ * @param changes whether the operation may change the objects
  */
 public record OperationEffect(boolean reads, boolean changes) {
-  /** Stands for the key of an operation without one. */
-  public static final Object ONLY_OBJECT = "";
+  /** The placeholder key for operations that have no key. */
+  public static final Object NO_KEY = "";
 
   private static final OperationEffect READ = new OperationEffect(true, false);
   private static final OperationEffect CHANGE = new OperationEffect(false, true);
@@ -48,16 +48,16 @@ public record OperationEffect(boolean reads, boolean changes) {
   }
 
   /**
-   * The objects that an operation reads, or those that it changes. A workload without keys has one
-   * object.
+   * The objects that an operation reads if {@code read} is true, otherwise the objects that it
+   * changes. A workload without keys has one object.
    */
   public static List<Object> objects(Op op, boolean read) {
     if (!op.f().equals("txn") || op.value() instanceof Map) {
-      return List.of(Objects.requireNonNullElse(op.key(), ONLY_OBJECT));
+      return List.of(Objects.requireNonNullElse(op.key(), NO_KEY));
     }
     return steps(op.value()).stream()
         .filter(step -> isRead(step) == read)
-        .<Object>map(step -> Objects.requireNonNullElse(step.get(1), ONLY_OBJECT))
+        .<Object>map(step -> Objects.requireNonNullElse(step.get(1), NO_KEY))
         .toList();
   }
 

@@ -20,14 +20,14 @@ import minos.text.ClosestMatch;
 import minos.time.Durations;
 
 /**
- * How the values of an option are read from text, and written as text that gives the same value.
+ * How the values of an option are parsed, and printed so that they parse to the same value.
  *
  * @param parser throws {@link IllegalArgumentException} with what it expected
- * @param merger combines an earlier value with a later one, or a default with a chosen one
+ * @param merger combines an earlier value with a later one, or a default with a chosen value
  */
 public record OptionType<T>(
     Form form, Function<String, T> parser, Function<T, String> printer, BinaryOperator<T> merger) {
-  /** How an option stands on a command line. */
+  /** The syntax of an option on the command line. */
   public enum Form {
     /** {@code --time 5s} */
     SINGLE,
@@ -42,7 +42,7 @@ public record OptionType<T>(
   /** A comma outside of double quotes: {@code a="x,y",b=2} has two parts. */
   private static final Pattern COMMA = Pattern.compile(",(?=([^\"]*\"[^\"]*\")*[^\"]*$)");
 
-  static final OptionType<String> TEXT = single(text -> text, text -> text);
+  static final OptionType<String> STRING = single(text -> text, text -> text);
   static final OptionType<Path> FILE = single(Path::of, Path::toString);
   static final OptionType<Integer> COUNT =
       single(number(Integer::valueOf, "a whole number"), Object::toString);
@@ -61,14 +61,14 @@ public record OptionType<T>(
   static final OptionType<Map<String, Integer>> NODE_COUNTS =
       single(
           OptionType::nodeCounts,
-          counts -> counts.containsKey("") ? String.valueOf(counts.get("")) : pairsText(counts));
+          counts -> counts.containsKey("") ? String.valueOf(counts.get("")) : formatPairs(counts));
 
   static final OptionType<Boolean> FLAG =
       new OptionType<>(Form.FLAG, Boolean::valueOf, Object::toString, (first, last) -> last);
 
   static final OptionType<Map<String, String>> PAIRS =
       new OptionType<>(
-          Form.COMMA_SEPARATED, OptionType::pairs, OptionType::pairsText, OptionType::union);
+          Form.COMMA_SEPARATED, OptionType::pairs, OptionType::formatPairs, OptionType::union);
 
   static final OptionType<PartSeeds> PART_SEEDS =
       new OptionType<>(
@@ -129,11 +129,11 @@ public record OptionType<T>(
     }
     Map<String, Integer> counts = new LinkedHashMap<>();
     for (String pair : text.split(",", -1)) {
-      String[] words = pair.strip().split("=", 2);
-      if (words.length < 2
-          || words[0].isEmpty()
-          || !words[1].matches("\\d{1,9}")
-          || counts.put(words[0], Integer.valueOf(words[1])) != null) {
+      String[] roleAndCount = pair.strip().split("=", 2);
+      if (roleAndCount.length < 2
+          || roleAndCount[0].isEmpty()
+          || !roleAndCount[1].matches("\\d{1,9}")
+          || counts.put(roleAndCount[0], Integer.valueOf(roleAndCount[1])) != null) {
         throw new IllegalArgumentException(
             "'" + text + "' is not a number, or numbers by role such as coordinator=3,storage=5");
       }
@@ -153,7 +153,7 @@ public record OptionType<T>(
     return pairs;
   }
 
-  static String pairsText(Map<String, ?> values) {
+  static String formatPairs(Map<String, ?> values) {
     return values.entrySet().stream()
         .map(each -> each.getKey() + "=" + each.getValue())
         .collect(Collectors.joining(","));

@@ -13,18 +13,18 @@ import java.util.concurrent.TimeUnit;
 import minos.time.Attempt;
 
 /**
- * Performs runs side by side, each on a thread of its own. Its caller decides what starts when, and
- * receives the results on its own thread.
+ * Performs runs in parallel, each on its own thread. The caller decides which run starts when, and
+ * receives the results on the calling thread.
  *
- * @param <J> what identifies a run
+ * @param <J> the type that identifies a run
  */
 public final class ParallelRuns<J, R> {
   private static final Duration FOREVER = Duration.ofDays(365);
 
   private final List<J> active = new CopyOnWriteArrayList<>();
-  private final BlockingQueue<Ended<J, R>> ended = new LinkedBlockingQueue<>();
+  private final BlockingQueue<CompletedJob<J, R>> completed = new LinkedBlockingQueue<>();
 
-  public record Ended<J, R>(J job, Attempt<R> result) {}
+  public record CompletedJob<J, R>(J job, Attempt<R> result) {}
 
   /** Performs one job. */
   public interface Work<J, R> {
@@ -41,7 +41,7 @@ public final class ParallelRuns<J, R> {
     Thread.ofPlatform()
         .daemon()
         .name("run")
-        .start(() -> ended.add(new Ended<>(job, Attempt.at(work))));
+        .start(() -> completed.add(new CompletedJob<>(job, Attempt.at(work))));
   }
 
   /** The jobs whose results {@link #next} has not returned yet. Thread-safe. */
@@ -50,31 +50,31 @@ public final class ParallelRuns<J, R> {
   }
 
   /** Waits for the next run to end; empty if none does within the limit. */
-  public Optional<Ended<J, R>> next(Duration limit) throws InterruptedException {
-    Optional<Ended<J, R>> next =
-        Optional.ofNullable(ended.poll(limit.toNanos(), TimeUnit.NANOSECONDS));
+  public Optional<CompletedJob<J, R>> next(Duration limit) throws InterruptedException {
+    Optional<CompletedJob<J, R>> next =
+        Optional.ofNullable(completed.poll(limit.toNanos(), TimeUnit.NANOSECONDS));
     next.ifPresent(one -> active.remove(one.job()));
     return next;
   }
 
   /**
-   * Performs all jobs. If the receiver throws, no further one starts, and those that have started
-   * end first.
+   * Performs all jobs, and passes their results to the receiver in order. If the receiver throws,
+   * no further job starts, and running jobs finish first.
    *
-   * @param together maximum number of runs at a time
+   * @param parallelism maximum number of runs at a time
    */
   public static <J, R, E extends Exception> void inOrder(
-      List<J> jobs, int together, Work<J, R> work, Receiver<J, R, E> receiver) throws E {
+      List<J> jobs, int parallelism, Work<J, R> work, Receiver<J, R, E> receiver) throws E {
     ParallelRuns<Integer, R> runs = new ParallelRuns<>();
     Map<Integer, Attempt<R>> results = new HashMap<>();
     int received = 0;
     int started = 0;
     try {
       while (received < jobs.size()) {
-        Attempt<R> due = results.remove(received);
-        if (due != null) {
-          receiver.accept(jobs.get(received++), due);
-        } else if (runs.active.size() < together && started < jobs.size()) {
+        Attempt<R> nextResult = results.remove(received);
+        if (nextResult != null) {
+          receiver.accept(jobs.get(received++), nextResult);
+        } else if (runs.active.size() < parallelism && started < jobs.size()) {
           J job = jobs.get(started);
           runs.start(started++, () -> work.perform(job));
         } else {
@@ -83,12 +83,12 @@ public final class ParallelRuns<J, R> {
       }
     } finally {
       while (!runs.active.isEmpty() && !Thread.currentThread().isInterrupted()) {
-        Optional<Ended<Integer, R>> unused = runs.await();
+        Optional<CompletedJob<Integer, R>> unused = runs.await();
       }
     }
   }
 
-  private Optional<Ended<J, R>> await() {
+  private Optional<CompletedJob<J, R>> await() {
     try {
       return next(FOREVER);
     } catch (InterruptedException e) {

@@ -16,31 +16,31 @@ import minos.history.Columns;
 import minos.model.Models;
 import minos.text.ClosestMatch;
 
-/** Chooses the checker of a run: that of its workload, unless {@code --checks} names others. */
+/** Chooses the checker of a run: the workload's checker, unless {@code --checks} names others. */
 public final class RunChecker {
-  /** The name of the setting in which a run keeps {@code --checks}; every workload has it. */
+  /** The name of the setting in which a run stores {@code --checks}; every workload accepts it. */
   public static final String SETTING = "checks";
 
-  /** Stands for the comma between checks, since that separates settings. */
-  private static final String AND = "+";
+  /** Replaces the comma between checks, since commas already separate settings. */
+  private static final String CHECK_SEPARATOR = "+";
 
   private RunChecker() {}
 
   /**
-   * The value of the setting.
+   * Converts a value of {@code --checks} to the value of the setting.
    *
-   * @param checks separated by commas
+   * @param checks check names, separated by commas
    */
-  public static String setting(String checks) {
-    return checks.replace(",", AND);
+  public static String toSetting(String checks) {
+    return checks.replace(",", CHECK_SEPARATOR);
   }
 
   /** The value of {@code --checks} that these settings keep; empty if there is none. */
-  public static String option(WorkloadSettings settings) {
-    return settings.text(SETTING).orElse("").replace(AND, ",");
+  public static String toOption(WorkloadSettings settings) {
+    return settings.text(SETTING).orElse("").replace(CHECK_SEPARATOR, ",");
   }
 
-  /** The settings without that one. */
+  /** The settings without {@link #SETTING}. */
   public static WorkloadSettings otherSettings(WorkloadSettings settings) {
     Map<String, String> others = new TreeMap<>(settings.values());
     others.remove(SETTING);
@@ -48,30 +48,34 @@ public final class RunChecker {
   }
 
   /**
+   * Creates the checker for a workload and its options.
+   *
    * @throws IllegalArgumentException with one clear line if a check is unknown
    */
   public static Checker of(Workload workload, Workload.Options options) {
-    Optional<String> asked = options.settings().text(SETTING);
-    if (asked.isEmpty()) {
-      Checker own = workload.checker(options);
-      return own instanceof Linearizability linear ? asPromised(linear, options.settings()) : own;
+    Optional<String> requestedChecks = options.settings().text(SETTING);
+    if (requestedChecks.isEmpty()) {
+      Checker workloadChecker = workload.checker(options);
+      return workloadChecker instanceof Linearizability linear
+          ? forReadGuarantee(linear, options.settings())
+          : workloadChecker;
     }
     List<Checker> checks =
-        Stream.of(asked.get().split(Pattern.quote(AND), -1)).map(RunChecker::named).toList();
-    return checks.size() == 1 ? checks.getFirst() : new All(asked.get(), checks);
+        Stream.of(requestedChecks.get().split(Pattern.quote(CHECK_SEPARATOR), -1))
+            .map(RunChecker::named)
+            .toList();
+    return checks.size() == 1 ? checks.getFirst() : new AllChecks(requestedChecks.get(), checks);
   }
 
-  /** Whether the checker of a run has a model of the user, which interprets all results itself. */
-  public static boolean hasOwnModel(Checker checker) {
+  /** Whether a checker uses a user-defined model, which interprets all results itself. */
+  public static boolean hasCustomModel(Checker checker) {
     Checker inner = checker instanceof StaleReads stale ? stale.linear() : checker;
     return inner instanceof Linearizability linear && !Models.isBuiltIn(linear.model());
   }
 
-  private static Checker asPromised(Linearizability usual, WorkloadSettings settings) {
+  private static Checker forReadGuarantee(Linearizability base, WorkloadSettings settings) {
     Linearizability linear =
-        settings.text(WorkloadSettings.CHANGES_PER_KEY).isPresent()
-            ? usual.acceptingUnread()
-            : usual;
+        settings.text(WorkloadSettings.CHANGES_PER_KEY).isPresent() ? base.acceptingUnread() : base;
     return switch (settings.reads()) {
       case "stale" -> new StaleReads(linear, false);
       case "sequential" -> new StaleReads(linear, true);
@@ -86,7 +90,7 @@ public final class RunChecker {
                 ClosestMatch.unknownMessage("check", name, AggregateChecks.all().keySet())));
   }
 
-  private record All(String name, List<Checker> checks) implements Checker {
+  private record AllChecks(String name, List<Checker> checks) implements Checker {
     @Override
     public Verdict check(Columns history, Budget budget) {
       return Verdict.of(name, checks.stream().map(each -> each.check(history, budget)).toList());

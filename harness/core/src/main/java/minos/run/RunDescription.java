@@ -13,13 +13,13 @@ import minos.cluster.World;
 import minos.fault.schedule.FaultTiming;
 
 /**
- * The values of those {@link RunOptions} that somebody has chosen: on the command line, in a suite,
+ * The values of the {@link RunOptions} that were set explicitly: on the command line, in a suite,
  * in a JUnit annotation or in {@code run.json}. Immutable.
  */
 public final class RunDescription {
   public static final RunDescription EMPTY = new RunDescription(Map.of());
 
-  /** By the name of the option, and of its type. */
+  /** The values by option name; each value has its option's type. */
   private final Map<String, Object> values;
 
   private RunDescription(Map<String, Object> values) {
@@ -30,13 +30,13 @@ public final class RunDescription {
   public static RunDescription of(Test test) {
     Map<String, Object> values = new HashMap<>();
     for (RunOption<?> option : RunOptions.all()) {
-      option.inTest().apply(test).ifPresent(value -> values.put(option.name(), value));
+      option.valueInTest().apply(test).ifPresent(value -> values.put(option.name(), value));
     }
     return new RunDescription(values);
   }
 
   /**
-   * Parses options that are text by name, as in a suite. Other names are ignored.
+   * Parses a map from option names to strings, as in a suite. Unknown names are ignored.
    *
    * @throws IllegalArgumentException with the option and what was expected
    */
@@ -44,12 +44,15 @@ public final class RunDescription {
     RunDescription all = EMPTY;
     for (RunOption<?> option : RunOptions.all()) {
       String text = texts.get(option.name());
-      all = text == null ? all : all.withText(option, text);
+      all = text == null ? all : all.withParsed(option, text);
     }
     return all.withImpliedSystem();
   }
 
-  /** A program that is a YAML file is a store description, which the system {@code exec} runs. */
+  /**
+   * Defaults the system to {@code exec} if the program is a YAML file, that is, a store
+   * description.
+   */
   public RunDescription withImpliedSystem() {
     boolean isDescription = get(RunOptions.PROGRAM).matches("(?i).*\\.ya?ml'?");
     return isDescription ? withDefault(RunOptions.SYSTEM, "exec") : this;
@@ -65,22 +68,22 @@ public final class RunDescription {
     return Optional.ofNullable((T) values.get(option.name()));
   }
 
-  /** The chosen value, or the default, which the option must have then. */
+  /** The chosen value, or else the default; throws if there is neither. */
   public <T> T get(RunOption<T> option) {
     return find(option)
         .or(option::defaultValue)
         .orElseThrow(() -> new IllegalArgumentException("'" + option.name() + "' is missing"));
   }
 
-  /** The chosen value as text; empty if there is none. */
+  /** The chosen value as a string; empty if there is none. */
   public <T> Optional<String> text(RunOption<T> option) {
     return find(option).map(option::print);
   }
 
   /** Whether the option has its default value, or none; so that it can be left out. */
   public <T> boolean isDefault(RunOption<T> option) {
-    String usual = option.defaultValue().map(option::print).orElse("");
-    return text(option).orElse(usual).equals(usual);
+    String defaultString = option.defaultValue().map(option::print).orElse("");
+    return text(option).orElse(defaultString).equals(defaultString);
   }
 
   public <T> RunDescription with(RunOption<T> option, T value) {
@@ -94,7 +97,7 @@ public final class RunDescription {
    *
    * @throws IllegalArgumentException with the option and what was expected
    */
-  public <T> RunDescription withText(RunOption<T> option, String text) {
+  public <T> RunDescription withParsed(RunOption<T> option, String text) {
     try {
       T value = option.parse(text);
       return with(
@@ -110,8 +113,8 @@ public final class RunDescription {
     return has(option) ? this : with(option, value);
   }
 
-  /** A copy that names the value of an option, even if that is its default. */
-  public <T> RunDescription withItsDefault(RunOption<T> option) {
+  /** A copy in which the option is set explicitly, to its default unless a value was chosen. */
+  public <T> RunDescription withExplicitDefault(RunOption<T> option) {
     return with(option, get(option));
   }
 
@@ -122,7 +125,10 @@ public final class RunDescription {
     return new RunDescription(all);
   }
 
-  /** A copy with further pairs, such as settings, where no value was chosen for their names. */
+  /**
+   * A copy with default entries for a map option, such as the settings; chosen entries take
+   * precedence.
+   */
   public RunDescription withDefaultPairs(
       RunOption<Map<String, String>> option, Map<String, String> pairs) {
     return with(option, option.type().merger().apply(pairs, get(option)));
@@ -134,8 +140,8 @@ public final class RunDescription {
     return new RunDescription(rest);
   }
 
-  /** The chosen values as text by name, in the order of {@link RunOptions}. */
-  public SequencedMap<String, String> texts() {
+  /** The chosen values as strings by option name, in the order of {@link RunOptions}. */
+  public SequencedMap<String, String> toStringMap() {
     SequencedMap<String, String> texts = new LinkedHashMap<>();
     RunOptions.all().forEach(option -> text(option).ifPresent(it -> texts.put(option.name(), it)));
     return texts;
@@ -148,8 +154,9 @@ public final class RunDescription {
 
   private <T> Optional<String> outOfRange(RunOption<T> option) {
     return find(option)
-        .flatMap(option.limit())
-        .map(be -> "--%s %s: must be %s".formatted(option.name(), option.print(get(option)), be));
+        .flatMap(option.rangeCheck())
+        .map(requirement ->
+            "--%s %s: must be %s".formatted(option.name(), option.print(get(option)), requirement));
   }
 
   /** The world that was chosen, by {@code in} or by {@code hosts}. */

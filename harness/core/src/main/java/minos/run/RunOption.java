@@ -7,13 +7,14 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * The declaration of an option of a run. {@link RunOptions} has them all.
+ * The declaration of an option of a run. {@link RunOptions} lists them all.
  *
- * @param name without dashes, as in a suite
- * @param label stands for the value in the help
- * @param defaultValue unless the system has another
- * @param inTest gets the value that a test has; empty if the option is no part of it
- * @param limit says what a value must be, if it is out of range
+ * @param name the name without leading dashes, as in a suite
+ * @param label the placeholder for the value in the help
+ * @param defaultValue the default, unless the system overrides it
+ * @param valueInTest extracts the option's value from a test; returns empty if the option is not
+ *     part of the test
+ * @param rangeCheck returns the requirement that a value violates, if any
  */
 public record RunOption<T>(
     String name,
@@ -21,8 +22,8 @@ public record RunOption<T>(
     String label,
     String help,
     Optional<T> defaultValue,
-    Function<Test, Optional<T>> inTest,
-    Function<T, Optional<String>> limit) {
+    Function<Test, Optional<T>> valueInTest,
+    Function<T, Optional<String>> rangeCheck) {
 
   static <T> RunOption<T> of(String name, OptionType<T> type, String label) {
     return new RunOption<>(
@@ -38,32 +39,38 @@ public record RunOption<T>(
   /** A copy with this help, in which {@code {default}} stands for the default value. */
   public RunOption<T> help(String text) {
     String filled = text.replace("{default}", defaultValue.map(this::print).orElse(""));
-    return new RunOption<>(name, type, label, filled, defaultValue, inTest, limit);
+    return new RunOption<>(name, type, label, filled, defaultValue, valueInTest, rangeCheck);
   }
 
   RunOption<T> byDefault(T value) {
-    return new RunOption<>(name, type, label, help, Optional.of(value), inTest, limit);
+    return new RunOption<>(name, type, label, help, Optional.of(value), valueInTest, rangeCheck);
   }
 
   RunOption<T> storedIn(Function<Test, T> getter) {
-    return optionalIn(getter.andThen(Optional::of));
+    return optionallyStoredIn(getter.andThen(Optional::of));
   }
 
-  RunOption<T> optionalIn(Function<Test, Optional<T>> getter) {
-    return new RunOption<>(name, type, label, help, defaultValue, getter, limit);
+  RunOption<T> optionallyStoredIn(Function<Test, Optional<T>> getter) {
+    return new RunOption<>(name, type, label, help, defaultValue, getter, rangeCheck);
   }
 
   /**
-   * @param be follows "must be"
+   * A copy with one more constraint.
+   *
+   * @param requirement completes the message "must be ...", as in "at least 1"
    */
-  RunOption<T> mustBe(Predicate<T> holds, String be) {
+  RunOption<T> mustBe(Predicate<T> holds, String requirement) {
     Function<T, Optional<String>> both =
         value ->
-            limit.apply(value).or(() -> holds.test(value) ? Optional.empty() : Optional.of(be));
-    return new RunOption<>(name, type, label, help, defaultValue, inTest, both);
+            rangeCheck
+                .apply(value)
+                .or(() -> holds.test(value) ? Optional.empty() : Optional.of(requirement));
+    return new RunOption<>(name, type, label, help, defaultValue, valueInTest, both);
   }
 
   /**
+   * Parses a value of this option.
+   *
    * @throws IllegalArgumentException with what was expected
    */
   public T parse(String text) {
@@ -74,7 +81,7 @@ public record RunOption<T>(
     return type.printer().apply(value);
   }
 
-  /** The words of a command line for a value, which is text as in a suite. */
+  /** The command-line arguments for a value, given as a string as in a suite. */
   public List<String> arguments(String text) {
     String option = "--" + name;
     return switch (type.form()) {

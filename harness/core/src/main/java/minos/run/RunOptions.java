@@ -42,14 +42,14 @@ public final class RunOptions {
 
   public static final RunOption<String> SYSTEM =
       add(
-          RunOption.of("system", OptionType.TEXT, "NAME")
+          RunOption.of("system", OptionType.STRING, "NAME")
               .byDefault("raft-kv")
               .storedIn(test -> test.deployment().system())
               .help("System under test (default: {default}; see: minos list)."));
 
   public static final RunOption<String> WORKLOAD =
       add(
-          RunOption.of("workload", OptionType.TEXT, "NAME")
+          RunOption.of("workload", OptionType.STRING, "NAME")
               .byDefault("register")
               .storedIn(test -> test.clients().workload())
               .help(
@@ -75,7 +75,7 @@ public final class RunOptions {
   public static final RunOption<Duration> RECOVERY =
       add(
           duration("recovery", "30s")
-              .optionalIn(test -> test.faults().recovery())
+              .optionallyStoredIn(test -> test.faults().recovery())
               .help(
                   "Fail (exit code 1) unless clients are served again within this time after the"
                       + " load has ended and all faults were healed (default: exit code 2 after"
@@ -84,7 +84,8 @@ public final class RunOptions {
   public static final RunOption<Path> FAULT_SCRIPT =
       add(
           RunOption.of("fault-script", OptionType.FILE, "FILE")
-              .optionalIn(test -> test.faults().script().map(script -> Path.of(script.source())))
+              .optionallyStoredIn(
+                  test -> test.faults().script().map(script -> Path.of(script.source())))
               .help(
                   "Inject the faults in an earlier run's faults.json at the same times, instead of"
                       + " --faults."));
@@ -103,12 +104,12 @@ public final class RunOptions {
   public static final RunOption<Duration> FAULT_INTERVAL =
       add(
           duration("fault-interval", "10s")
-              .optionalIn(test -> test.faults().timing().interval())
+              .optionallyStoredIn(test -> test.faults().timing().interval())
               .help("Average time from one fault to the next (default: 8s, less in short runs)."));
 
   public static final RunOption<String> FAULTS =
       add(
-          RunOption.of("faults", OptionType.TEXT, "LIST|available|all|none")
+          RunOption.of("faults", OptionType.STRING, "LIST|available|all|none")
               .byDefault("partition,kill,pause")
               .storedIn(test -> test.faults().label())
               .help(
@@ -168,8 +169,8 @@ public final class RunOptions {
 
   public static final RunOption<String> CHECKS =
       add(
-          RunOption.of("checks", OptionType.TEXT, "NAME,...")
-              .storedIn(test -> RunChecker.option(test.clients().settings()))
+          RunOption.of("checks", OptionType.STRING, "NAME,...")
+              .storedIn(test -> RunChecker.toOption(test.clients().settings()))
               .help(
                   "Aggregate checks to run instead of the workload's checker, for a store that"
                       + " promises less, such as at-least-once (see: minos list)."));
@@ -198,16 +199,16 @@ public final class RunOptions {
 
   public static final RunOption<String> IMAGE =
       add(
-          RunOption.of("image", OptionType.TEXT, "IMAGE")
+          RunOption.of("image", OptionType.STRING, "IMAGE")
               .byDefault("")
               .storedIn(test -> test.deployment().image())
               .help("Container image to use instead of the system's own."));
 
   public static final RunOption<String> PROGRAM =
       add(
-          RunOption.of("program", OptionType.TEXT, "COMMAND")
+          RunOption.of("program", OptionType.STRING, "COMMAND")
               .byDefault("")
-              .storedIn(test -> ShellText.words(test.deployment().program()))
+              .storedIn(test -> ShellText.quoteAll(test.deployment().program()))
               .help(
                   "Command that starts a node of your own store: --program './kv --debug'; or the"
                       + " YAML file that describes the store, which implies --system exec."));
@@ -215,7 +216,7 @@ public final class RunOptions {
   public static final RunOption<Latency> LATENCY =
       add(
           RunOption.of("latency", OptionType.LATENCY, "100ms")
-              .optionalIn(test -> test.deployment().latency())
+              .optionallyStoredIn(test -> test.deployment().latency())
               .help(
                   "Message latency between nodes, such as 100ms, uniform:100ms or"
                       + " exponential:100ms; with --in process only (default: as in a fast local"
@@ -232,7 +233,8 @@ public final class RunOptions {
   public static final RunOption<Boolean> CHECK_NODES =
       add(
           flag("check-nodes")
-              .optionalIn(test -> Optional.of(true).filter(on -> test.faults().checksNodes()))
+              .optionallyStoredIn(
+                  test -> Optional.of(true).filter(on -> test.faults().checksNodes()))
               .help(
                   "Also fail if a node ends by itself; with --in sim also if the nodes violate an"
                       + " invariant or do not recover, as in a hunt."));
@@ -270,19 +272,22 @@ public final class RunOptions {
   }
 
   /**
-   * @param name without dashes
+   * Finds an option by name.
+   *
+   * @param name the name without leading dashes
    */
   public static Optional<RunOption<?>> named(String name) {
     return Optional.ofNullable(BY_NAME.get(name));
   }
 
-  /** The command line for options that are text by name, as in a suite. */
+  /** The command-line arguments for a map from option names to strings, as in a suite. */
   public static List<String> arguments(Map<String, String> options) {
-    List<String> words = new ArrayList<>();
+    List<String> commandLine = new ArrayList<>();
     // A suite.json of a later version may have options that this one does not know.
     options.forEach((name, text) ->
-        words.addAll(named(name).map(it -> it.arguments(text)).orElse(List.of("--" + name, text))));
-    return words;
+        commandLine.addAll(
+            named(name).map(it -> it.arguments(text)).orElse(List.of("--" + name, text))));
+    return commandLine;
   }
 
   private static <T> RunOption<T> add(RunOption<T> option) {

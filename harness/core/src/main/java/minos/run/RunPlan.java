@@ -26,8 +26,8 @@ public record RunPlan(
     Clients clients,
     FaultPlan faults,
     Duration time,
-    RunTimeouts limits,
-    Deep deep) {
+    RunTimeouts timeouts,
+    BackgroundPlan background) {
   private static final double NANOS_PER_SECOND = 1e9;
 
   private static final int BALLAST_CLIENTS = 4;
@@ -35,20 +35,20 @@ public record RunPlan(
   /**
    * What is tested outside the history.
    *
-   * @param clients how many write ballast at the same time
-   * @param readsAreCurrent whether an old value of ballast is a violation at once, or only if it
-   *     stays
-   * @param readsSettle whether the final reads wait until the nodes agree
+   * @param clients number of clients that write ballast concurrently
+   * @param forbidsStaleReads whether a stale read of ballast is a violation at once, rather than
+   *     only if it persists
+   * @param awaitsConvergence whether the final reads wait until the nodes agree
    */
-  public record Deep(
+  public record BackgroundPlan(
       BallastLimits ballast,
       int clients,
-      boolean readsAreCurrent,
-      boolean readsSettle,
+      boolean forbidsStaleReads,
+      boolean awaitsConvergence,
       StateRequest state,
       Seed seed) {
-    public static final Deep NONE =
-        new Deep(BallastLimits.OFF, 0, false, false, StateRequest.NONE, new Seed(0));
+    public static final BackgroundPlan NONE =
+        new BackgroundPlan(BallastLimits.OFF, 0, false, false, StateRequest.NONE, new Seed(0));
   }
 
   /** A copy with the ballast that the store accepts, and with the memory of its other runs. */
@@ -58,14 +58,21 @@ public record RunPlan(
         clients,
         faults.with(memory),
         time,
-        limits,
-        new Deep(
-            ballast, deep.clients, deep.readsAreCurrent, deep.readsSettle, deep.state, deep.seed));
+        timeouts,
+        new BackgroundPlan(
+            ballast,
+            background.clients,
+            background.forbidsStaleReads,
+            background.awaitsConvergence,
+            background.state,
+            background.seed));
   }
 
   /**
-   * @param load of the clients; may be endless
-   * @param script exact operations with times, instead of the load; empty for the load
+   * The operations of a run.
+   *
+   * @param load generates the clients' operations; may be endless
+   * @param script exact operations with times, which replace the load if present
    * @param finalReads reads after all faults are healed; ends by itself
    * @param nextAttempt what to try after a final read that did not succeed
    */
@@ -76,21 +83,29 @@ public record RunPlan(
       UnaryOperator<Invocation> nextAttempt) {}
 
   /**
+   * How the clients of a run send their operations.
+   *
    * @param concurrency number of processes
    * @param pipeline number of processes that share a connection; 1 for none
-   * @param surge how many times as high the rate is around faults; 1 for a steady load
+   * @param surge the rate multiplier around faults; 1 for a steady load
    * @param areRouted whether the run chooses the node of each operation
-   * @param adaptive how the load follows the store; empty if it has a fixed rate
+   * @param adaptive how the rate adapts to the store; empty for a fixed rate
    */
   public record Clients(
-      int concurrency, int pipeline, int surge, boolean areRouted, Optional<Adaptive> adaptive) {}
+      int concurrency,
+      int pipeline,
+      int surge,
+      boolean areRouted,
+      Optional<AdaptiveLoad> adaptive) {}
 
   /**
+   * The settings of a load that adapts to the store's speed.
+   *
    * @param rateMax operations per second; 0 for no limit
-   * @param rereads whether objects are left alone after a few changes, so that it pays to read them
-   *     again
+   * @param rereads whether objects are retired after a few changes, so that it is worth reading
+   *     them again
    */
-  public record Adaptive(double rateMax, boolean rereads, Seed seed) {}
+  public record AdaptiveLoad(double rateMax, boolean rereads, Seed seed) {}
 
   /**
    * The plan of a test, with the default time limits.
@@ -100,11 +115,11 @@ public record RunPlan(
   public static RunPlan of(
       Test test, Workload workload, FaultSupport support, ClientRouting system) {
     WorkloadSettings settings = test.clients().settings();
-    RunTimeouts limits =
+    RunTimeouts timeouts =
         system
             .profile()
             .clientTimeout()
-            .map(RunTimeouts.DEFAULT::afterClients)
+            .map(RunTimeouts.DEFAULT::withClientTimeout)
             .orElse(RunTimeouts.DEFAULT);
     return new RunPlan(
         operations(test, workload, system.clientsSwitchNodes()),
@@ -116,16 +131,16 @@ public record RunPlan(
             adaptive(test)),
         FaultPlan.of(test, support, system.tellsWhoLeads()),
         test.time(),
-        test.faults().recovery().map(limits::promising).orElse(limits),
-        deep(test, workload, system));
+        test.faults().recovery().map(timeouts::withPromisedRecovery).orElse(timeouts),
+        background(test, workload, system));
   }
 
-  private static Deep deep(Test test, Workload workload, ClientRouting system) {
+  private static BackgroundPlan background(Test test, Workload workload, ClientRouting system) {
     if (!(system instanceof DescribedStore store)) {
-      return Deep.NONE;
+      return BackgroundPlan.NONE;
     }
     Checker checker = RunChecker.of(workload, test.workloadOptions());
-    return new Deep(
+    return new BackgroundPlan(
         store.ballast(test),
         system.hasCostlyClients() ? 1 : BALLAST_CLIENTS,
         checker instanceof Linearizability,
@@ -134,10 +149,10 @@ public record RunPlan(
         new Seed(test.seed(Part.OPERATIONS)).child("ballast"));
   }
 
-  private static Optional<Adaptive> adaptive(Test test) {
+  private static Optional<AdaptiveLoad> adaptive(Test test) {
     boolean rereads = test.clients().settings().text(WorkloadSettings.CHANGES_PER_KEY).isPresent();
     return Optional.of(
-            new Adaptive(
+            new AdaptiveLoad(
                 test.clients().rate(), rereads, new Seed(test.seed(Part.OPERATIONS)).child("rate")))
         .filter(any -> test.faults().timing().isDense());
   }
@@ -156,7 +171,7 @@ public record RunPlan(
         areRouted && test.clients().ops().isEmpty()
             ? NodeSwitches.atEachNode(test.roles().clientNodes(), reads)
             : reads,
-        tried -> NodeSwitches.anywhere(workload.nextAttempt(tried)));
+        tried -> NodeSwitches.routeAnywhere(workload.nextAttempt(tried)));
   }
 
   private static Generator load(Test test, Workload workload, Workload.Options options, Seed seed) {
@@ -171,15 +186,15 @@ public record RunPlan(
     Generator reads =
         test.clients()
             .ops()
-            // A real run that was cut at its violation has none, but must be read back if it
-            // passes.
+            // A real run that was stopped at its violation has no final reads, but its replay needs
+            // them if it passes.
             .filter(script -> test.isSimulated() || !script.finals().isEmpty())
             .map(OpScript::finalReads)
             .orElseGet(() -> {
-              Generator once = workload.finalGenerator(options);
+              Generator workloadReads = workload.finalGenerator(options);
               return options.settings().readsPerNode().isEmpty()
-                  ? once
-                  : NodeSwitches.atEachNode(test.roles().clientNodes(), once);
+                  ? workloadReads
+                  : NodeSwitches.atEachNode(test.roles().clientNodes(), workloadReads);
             });
     long pause = workload.pauseBeforeFinalReads().toNanos();
     return pause == 0 ? reads : Generators.delay(pause, reads);

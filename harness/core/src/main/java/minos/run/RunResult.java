@@ -13,13 +13,13 @@ import org.jspecify.annotations.Nullable;
 /**
  * The results of a run, without its history.
  *
- * @param asked the faults of its plan
- * @param phases in order
+ * @param faultPlan the faults that were planned
+ * @param phases the phases of the run, in order
  * @param stopped whether the user stopped the run early
  */
 public record RunResult(
     Operations operations,
-    FaultPlan asked,
+    FaultPlan faultPlan,
     List<FaultRecord> faults,
     Servers servers,
     List<Span> phases,
@@ -27,9 +27,11 @@ public record RunResult(
     boolean stopped) {
 
   /**
+   * Statistics of the client operations.
+   *
    * @param counts client operations by f
    * @param errors the first error of each f, if any
-   * @param latencies of successful operations, by f, in nanoseconds
+   * @param latencies the latencies of successful operations by f, in nanoseconds
    */
   public record Operations(
       Map<String, Counts> counts,
@@ -37,19 +39,22 @@ public record RunResult(
       Map<String, Histogram> latencies,
       Coverage coverage) {
     public boolean hasSucceeded(String f) {
-      Counts ofOperation = counts.get(f);
-      return ofOperation != null && ofOperation.ok() > 0;
+      Counts operationCounts = counts.get(f);
+      return operationCounts != null && operationCounts.ok() > 0;
     }
   }
 
   /**
-   * What the {@link minos.cluster.Cluster} says of its servers at the end.
+   * What the {@link minos.cluster.Cluster} reports about its servers at the end.
    *
    * @param exits nodes that died without an injected fault
-   * @param haveLeaders whether the store names its leaders, so that faults must not miss them
+   * @param reportLeaders whether the store reports its leaders, so that faults must not miss them
    */
   public record Servers(
-      List<ServerExit> exits, Optional<String> overload, long takeoverNanos, boolean haveLeaders) {
+      List<ServerExit> exits,
+      Optional<String> overload,
+      long takeoverNanos,
+      boolean reportLeaders) {
     public List<String> deaths() {
       return exits.stream().map(ServerExit::sentence).toList();
     }
@@ -68,7 +73,7 @@ public record RunResult(
     DONE
   }
 
-  /** Begin and end of a phase, in nanoseconds since the run began. */
+  /** Start and end of a phase, in nanoseconds since the run began. */
   public record Span(Phase phase, long beginNanos, long endNanos) {}
 
   /**
@@ -78,7 +83,7 @@ public record RunResult(
    *     reads succeeded; each with its last error
    * @param limitNanos time limit of the final reads
    * @param promised whether the user promised that the store recovers within this limit
-   * @param extinct whether every node had ended by itself
+   * @param allNodesExited whether every node had ended by itself
    * @param lastLeaderChange empty if no leader was ever known
    */
   public record Recovery(
@@ -86,19 +91,20 @@ public record RunResult(
       Map<String, String> unanswered,
       long limitNanos,
       boolean promised,
-      boolean extinct,
+      boolean allNodesExited,
       Optional<LeaderChange> lastLeaderChange) {
     Recovery withUnanswered(Map<String, String> operations) {
-      return new Recovery(reads, operations, limitNanos, promised, extinct, lastLeaderChange);
+      return new Recovery(
+          reads, operations, limitNanos, promised, allNodesExited, lastLeaderChange);
     }
   }
 
   /**
-   * What came of the final reads.
+   * The outcome of the final reads.
    *
-   * @param missing those that never succeeded
-   * @param nanos from healing all faults to the last successful read; null if there was none
-   * @param answers by node: its state, or its last answer to a final read
+   * @param missing the reads that never succeeded
+   * @param nanos time from healing all faults to the last successful read; null if there was none
+   * @param answers for each node, its state or its last answer to a final read
    */
   public record Reads(
       long succeeded,
@@ -108,17 +114,23 @@ public record RunResult(
       Map<String, String> answers) {}
 
   /**
-   * A change of the nodes that claim to be leader.
+   * A change in the set of nodes that claim to be leader.
    *
-   * @param nanos since the run began
-   * @param leaders the new ones; empty if none
+   * @param nanos time since the run began
+   * @param leaders the nodes that now claim to be leader; may be empty
    */
   public record LeaderChange(long nanos, List<String> leaders) {}
 
   /** A copy with the operations that no server answered after the final reads. */
   public RunResult withUnanswered(Map<String, String> unanswered) {
     return new RunResult(
-        operations, asked, faults, servers, phases, recovery.withUnanswered(unanswered), stopped);
+        operations,
+        faultPlan,
+        faults,
+        servers,
+        phases,
+        recovery.withUnanswered(unanswered),
+        stopped);
   }
 
   /** The sum of all client operations. */

@@ -7,11 +7,11 @@ import java.util.List;
 /**
  * Time limits of a run.
  *
- * @param op for a client's operation; longer than the client's own timeout
- * @param faultCall for a fault to be applied or healed
- * @param recovery for every final read to succeed, after all faults are healed
+ * @param op the limit for a client operation; longer than the client's own timeout
+ * @param faultCall the limit for injecting or healing a fault
+ * @param recovery the limit for all final reads to succeed, after all faults are healed
  * @param promisesRecovery whether the user promised that the store recovers within that limit, so
- *     that it fails otherwise
+ *     that the run fails otherwise
  */
 public record RunTimeouts(
     Duration op, Duration faultCall, Duration recovery, boolean promisesRecovery) {
@@ -20,16 +20,16 @@ public record RunTimeouts(
    * A store with slow elections gets at least the time of this many takeovers to recover, unless
    * the user has set a limit.
    */
-  private static final int TAKEOVERS = 3;
+  private static final int RECOVERY_TAKEOVERS = 3;
 
   public static final RunTimeouts DEFAULT =
       new RunTimeouts(Duration.ofSeconds(5), Duration.ofSeconds(60), Duration.ofSeconds(30), false);
 
   /**
-   * A copy for clients that give up after this time, but may need twice as long if they connect
-   * first.
+   * A copy for clients with this timeout; an operation may take twice as long if its client has to
+   * connect first.
    */
-  public RunTimeouts afterClients(Duration timeout) {
+  public RunTimeouts withClientTimeout(Duration timeout) {
     return new RunTimeouts(
         Collections.max(List.of(op, timeout.multipliedBy(2))),
         faultCall,
@@ -38,7 +38,7 @@ public record RunTimeouts(
   }
 
   /** A copy in which the store must recover within this time. */
-  public RunTimeouts promising(Duration promised) {
+  public RunTimeouts withPromisedRecovery(Duration promised) {
     return new RunTimeouts(op, faultCall, promised, true);
   }
 
@@ -48,7 +48,7 @@ public record RunTimeouts(
    * @param takeover see {@link minos.cluster.Cluster#takeover()}
    */
   public Duration recovery(Duration takeover) {
-    Duration elections = takeover.multipliedBy(TAKEOVERS);
-    return promisesRecovery || elections.compareTo(recovery) < 0 ? recovery : elections;
+    Duration electionTime = takeover.multipliedBy(RECOVERY_TAKEOVERS);
+    return promisesRecovery || electionTime.compareTo(recovery) < 0 ? recovery : electionTime;
   }
 }

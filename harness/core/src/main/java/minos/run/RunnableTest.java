@@ -32,13 +32,13 @@ public record RunnableTest(Test test, Workload workload, SystemUnderTest system)
    *
    * @param run name of the run
    * @param keep whether to keep the cluster when it is closed
-   * @param watched whether the cluster checks its own invariants, if it can
+   * @param checksInvariants whether the cluster checks its own invariants, if it can
    */
-  public SystemUnderTest.Setup setup(String run, boolean keep, boolean watched) {
+  public SystemUnderTest.Setup setup(String run, boolean keep, boolean checksInvariants) {
     Set<Capability> needs =
-        test.faults().scheduled(support(Map.of())).stream()
+        test.faults().scheduled(faultSupport(Map.of())).stream()
             .flatMap(kind -> kind.faults().stream())
-            .map(Fault::needs)
+            .map(Fault::requiredCapability)
             .collect(Collectors.toCollection(TreeSet::new));
     return new SystemUnderTest.Setup(
         run,
@@ -46,7 +46,7 @@ public record RunnableTest(Test test, Workload workload, SystemUnderTest system)
         test.seed(PartSeeds.Part.NETWORK),
         test.clients().workload(),
         needs,
-        watched,
+        checksInvariants,
         keep,
         Optional.empty(),
         StartProgress.NONE,
@@ -54,15 +54,17 @@ public record RunnableTest(Test test, Workload workload, SystemUnderTest system)
   }
 
   /**
-   * @param lacks what the running servers have turned out to lack
+   * The faults that the system supports in this test.
+   *
+   * @param lacks capabilities that the running servers turned out to lack
    */
-  public FaultSupport support(Map<Capability, String> lacks) {
+  public FaultSupport faultSupport(Map<Capability, String> lacks) {
     return FaultSupport.of(system, test.deployment()).without(lacks);
   }
 
   /** What a run does with a cluster that has started. */
   public RunPlan plan(StoreFaults cluster) {
-    return RunPlan.of(test, workload, support(cluster.lacks()), system);
+    return RunPlan.of(test, workload, faultSupport(cluster.lacks()), system);
   }
 
   public Checker checker() {

@@ -15,11 +15,13 @@ import minos.time.Time;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A client for operations that are no part of the history. It performs one at a time, and gives
- * each a time limit. Used on the run's event loop.
+ * A client for operations that are not part of the history. It performs one operation at a time,
+ * each with a timeout. Used on the run's event loop.
  */
 public final class SideClient implements AutoCloseable {
-  /** Far above those of the history, since a store may recognize a repeated request by it. */
+  /**
+   * Far above the history's indices, since a store may use the index to detect duplicate requests.
+   */
   private static final long FIRST_INDEX = 1_000_000_000;
 
   private final Source source;
@@ -30,24 +32,26 @@ public final class SideClient implements AutoCloseable {
   public static final class Source {
     private final ClientSource cluster;
     private final Time time;
-    private final Duration limit;
-    private long index = FIRST_INDEX;
+    private final Duration timeout;
+    private long nextIndex = FIRST_INDEX;
 
     /** A process number that no client of the workload has. */
     private int process = 4_000_000;
 
     /**
-     * @param limit for an operation; longer than the client's own timeout
+     * Creates a source of side clients.
+     *
+     * @param timeout the timeout of an operation; longer than the client's own timeout
      */
-    public Source(ClientSource cluster, Time time, Duration limit) {
+    public Source(ClientSource cluster, Time time, Duration timeout) {
       this.cluster = cluster;
       this.time = time;
-      this.limit = limit;
+      this.timeout = timeout;
     }
 
-    /** Goes on with the numbers after those that an earlier source has used. */
-    public Source after(long operations) {
-      index += operations;
+    /** Skips the operation indices that an earlier source has used. */
+    public Source skipIndices(long operations) {
+      nextIndex += operations;
       return this;
     }
 
@@ -61,7 +65,9 @@ public final class SideClient implements AutoCloseable {
   }
 
   /**
-   * @param done called once, in a task of its own, unless the client is closed before
+   * Sends an operation to a node.
+   *
+   * @param done called once, in a separate task, unless the client is closed first
    */
   public void send(Invocation request, String node, Consumer<Completion> done) {
     Call call = new Call(done);
@@ -70,7 +76,7 @@ public final class SideClient implements AutoCloseable {
         client = source.cluster.open(source.process++);
       }
       client.invoke(
-          NodeSwitches.at(node, request).op(source.index++, 0, source.process),
+          NodeSwitches.routeTo(node, request).op(source.nextIndex++, 0, source.process),
           completion -> source.time.after(0, () -> call.end(completion)));
     } catch (ClientContractViolationException e) {
       source.time.after(0, () -> call.giveUp(String.valueOf(e.getMessage())));
@@ -78,11 +84,11 @@ public final class SideClient implements AutoCloseable {
   }
 
   /** Runs the event loop until the operation has ended. */
-  public Completion await(Invocation request, String node) {
-    List<Completion> ended = new ArrayList<>();
-    send(request, node, ended::add);
-    source.time.runUntil(() -> !ended.isEmpty());
-    return ended.getFirst();
+  public Completion sendAndWait(Invocation request, String node) {
+    List<Completion> completions = new ArrayList<>();
+    send(request, node, completions::add);
+    source.time.runUntil(() -> !completions.isEmpty());
+    return completions.getFirst();
   }
 
   /** The error of an operation that did not succeed. */
@@ -92,12 +98,12 @@ public final class SideClient implements AutoCloseable {
 
   private final class Call {
     private final Consumer<Completion> done;
-    private final Time.Timer limit;
+    private final Time.Timer timeout;
     private boolean isOver;
 
     Call(Consumer<Completion> done) {
       this.done = done;
-      this.limit = source.time.after(source.limit.toNanos(), () -> giveUp("no answer"));
+      this.timeout = source.time.after(source.timeout.toNanos(), () -> giveUp("no answer"));
     }
 
     void giveUp(String why) {
@@ -109,7 +115,7 @@ public final class SideClient implements AutoCloseable {
         return;
       }
       isOver = true;
-      limit.cancel();
+      timeout.cancel();
       if (completion.type() == Op.Type.INFO) {
         disconnect(); // the answer may still come on that connection
       }

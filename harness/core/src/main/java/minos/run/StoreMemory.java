@@ -51,7 +51,7 @@ public final class StoreMemory {
       if (fault.effective() && fault.observed()) {
         testedTypes.add(fault.fault().type());
         if (fault.fault().type().denseUse() == DenseUse.SEPARATE
-            && fault.inForceNanos() > takeoverNanos) {
+            && fault.activeNanos() > takeoverNanos) {
           hasLongOutage = true;
         }
       }

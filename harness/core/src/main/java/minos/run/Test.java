@@ -30,17 +30,17 @@ public record Test(
   }
 
   /**
-   * The test that options describe, without what files or the system add: the words of the program,
-   * roles, a fault script.
+   * The test that options describe, without what files or the system add: the program's command
+   * line, roles, a fault script.
    *
-   * @param options with a world, a seed, and one number of nodes
+   * @param options must contain a world, a seed, and a single node count
    */
   public static Test of(RunDescription options) {
     Map<String, String> settings = new TreeMap<>(options.get(RunOptions.SET));
     options
         .find(RunOptions.CHECKS)
         .filter(checks -> !checks.isEmpty())
-        .ifPresent(checks -> settings.put(RunChecker.SETTING, RunChecker.setting(checks)));
+        .ifPresent(checks -> settings.put(RunChecker.SETTING, RunChecker.toSetting(checks)));
     return new Test(
         new Deployment(
             options.get(RunOptions.SYSTEM),
@@ -79,9 +79,9 @@ public record Test(
     return new Test(deployment, clients, other, time, seed, partSeeds);
   }
 
-  /** A copy that also checks the nodes, if that is wanted. */
-  public Test checkingNodes(boolean wanted) {
-    return with(faults.checkingNodes(wanted));
+  /** A copy that also checks the nodes, if {@code wanted} is true. */
+  public Test withNodeChecks(boolean wanted) {
+    return with(faults.withNodeChecks(wanted));
   }
 
   public Test withTime(Duration other) {
@@ -107,9 +107,9 @@ public record Test(
     return deployment.nodeNames();
   }
 
-  /** The roles of the nodes; one without a name if they are all alike. */
+  /** The roles of the nodes; a single unnamed role if all nodes are alike. */
   public Roles roles() {
-    return deployment.roles().orAlike(nodeNames());
+    return deployment.roles().orSingleRole(nodeNames());
   }
 
   /** The options of the workload; later checks of the same history use the same ones. */

@@ -21,11 +21,11 @@ import minos.time.RealTime;
  * {@code minos check} all check through this class. The check can be cancelled.
  */
 public final class TimedCheck {
-  private static final long GIVEN_UP_NANOS = Long.MAX_VALUE / 2;
+  private static final long CANCELLED_CLOCK_NANOS = Long.MAX_VALUE / 2;
 
   private final Limits limits;
   private final RealTime clock = new RealTime();
-  private volatile boolean givenUp;
+  private volatile boolean cancelled;
 
   public TimedCheck(Limits limits) {
     this.limits = limits;
@@ -33,13 +33,13 @@ public final class TimedCheck {
 
   /** Ends the check as if its time limit had been reached. Thread-safe. */
   public void cancel() {
-    givenUp = true;
+    cancelled = true;
   }
 
   /** A verdict and the duration of the check. */
   public record TimedVerdict(Verdict verdict, long nanos) {}
 
-  /** A checker that fails gives the verdict unknown. */
+  /** Checks a history; if the checker crashes, the verdict is unknown. */
   public TimedVerdict check(History history, Checker checker) {
     return timed(checker, () -> checker.check(history, budget()));
   }
@@ -53,9 +53,9 @@ public final class TimedCheck {
   }
 
   private TimedVerdict timed(Checker checker, Supplier<Verdict> check) {
-    long begin = clock.nanos();
-    Verdict verdict = ComposedChecker.guarded(checker.name(), check);
-    return new TimedVerdict(verdict, clock.nanos() - begin);
+    long startNanos = clock.nanos();
+    Verdict verdict = ComposedChecker.verdictOrUnknown(checker.name(), check);
+    return new TimedVerdict(verdict, clock.nanos() - startNanos);
   }
 
   /**
@@ -67,14 +67,14 @@ public final class TimedCheck {
   }
 
   /** Checks a history with Knossos. */
-  public TimedVerdict check(Columns columns, KnossosModel subject, Knossos knossos)
+  public TimedVerdict check(Columns columns, KnossosModel model, Knossos knossos)
       throws KnossosMissingException {
-    long begin = clock.nanos();
-    Verdict verdict = knossos.check(columns, subject, budget());
-    return new TimedVerdict(verdict, clock.nanos() - begin);
+    long startNanos = clock.nanos();
+    Verdict verdict = knossos.check(columns, model, budget());
+    return new TimedVerdict(verdict, clock.nanos() - startNanos);
   }
 
   private Budget budget() {
-    return new Budget(limits, () -> givenUp ? GIVEN_UP_NANOS : clock.nanos());
+    return new Budget(limits, () -> cancelled ? CANCELLED_CLOCK_NANOS : clock.nanos());
   }
 }

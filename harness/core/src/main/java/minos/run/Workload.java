@@ -33,8 +33,8 @@ public interface Workload {
   Generator finalGenerator(Options options);
 
   /**
-   * Returns what to try after a final read that did not succeed: the same again, unless its first
-   * attempt may have made that impossible.
+   * Returns what to try after a final read that did not succeed: the same read, unless its first
+   * attempt may have made a retry impossible.
    */
   default Invocation nextAttempt(Invocation finalRead) {
     return finalRead;
@@ -42,7 +42,7 @@ public interface Workload {
 
   Checker checker(Options options);
 
-  /** Whether a store that promises this isolation of its transactions must pass. */
+  /** Whether a store that promises this isolation level must pass this workload. */
   default boolean appliesTo(Isolation promised) {
     return true;
   }
@@ -56,10 +56,12 @@ public interface Workload {
   }
 
   /**
+   * The parameters of a workload in one run.
+   *
    * @param keys number of objects
    * @param concurrency number of processes
-   * @param isolation what transactions are checked for
-   * @param settings of this workload
+   * @param isolation the isolation level that transactions are checked for
+   * @param settings this workload's settings
    */
   record Options(
       int keys, int concurrency, long seed, Isolation isolation, WorkloadSettings settings) {

@@ -9,13 +9,14 @@ import java.util.TreeMap;
 /**
  * Settings that only some workloads have, as in {@code --set max-txn-length=2}.
  *
- * @param values by name
+ * @param values the values by setting name
  */
 public record WorkloadSettings(Map<String, String> values) {
   public static final WorkloadSettings NONE = new WorkloadSettings(Map.of());
 
   /**
-   * The name of the setting for the share of operations that must succeed; every workload has it.
+   * The name of the setting for the fraction of operations that must succeed; every workload
+   * accepts it.
    */
   public static final String AVAILABILITY = "availability";
 
@@ -24,7 +25,7 @@ public record WorkloadSettings(Map<String, String> values) {
    */
   public static final String READ_FROM = "read-from";
 
-  /** The name of the setting for how soon clients continue at another node. */
+  /** The name of the setting for how many reads a client sends before it switches nodes. */
   public static final String READS_PER_NODE = "reads-per-node";
 
   /**
@@ -39,16 +40,18 @@ public record WorkloadSettings(Map<String, String> values) {
   /** The name of the setting for how much higher the rate is around faults. */
   public static final String SURGE = "surge";
 
-  /** The name of the setting for how soon a new object takes the place of one in use. */
+  /**
+   * The name of the setting for how many changes an object gets before a new object replaces it.
+   */
   public static final String CHANGES_PER_KEY = "changes-per-key";
 
-  /** The name of the setting for the largest value of ballast, or {@code off}. */
+  /** The name of the setting for the size of the largest ballast value, or {@code off}. */
   public static final String BALLAST = "ballast";
 
-  /** The name of the setting for what a store promises of its reads. */
+  /** The name of the setting for the consistency that a store promises for reads. */
   public static final String READS = "reads";
 
-  /** Its values, the default first. */
+  /** The values of {@link #READS}, the default first. */
   public static final List<String> READ_PROMISES = List.of("linearizable", "sequential", "stale");
 
   private static final String LEADER = "leader";
@@ -68,10 +71,10 @@ public record WorkloadSettings(Map<String, String> values) {
    *
    * @throws IllegalArgumentException with one clear line if it is anything else
    */
-  public int count(String name, int usual) {
-    return matching(name, "[1-9][0-9]{0,8}", "a whole number of at least 1")
+  public int count(String name, int defaultValue) {
+    return validatedValue(name, "[1-9][0-9]{0,8}", "a whole number of at least 1")
         .map(Integer::parseInt)
-        .orElse(usual);
+        .orElse(defaultValue);
   }
 
   /**
@@ -80,7 +83,8 @@ public record WorkloadSettings(Map<String, String> values) {
    * @throws IllegalArgumentException with one clear line if it is neither total nor from 0 to 1
    */
   public Optional<Double> availability() {
-    return matching(AVAILABILITY, "total|1(\\.0*)?|0?\\.[0-9]+|0", "total, or a number from 0 to 1")
+    return validatedValue(
+            AVAILABILITY, "total|1(\\.0*)?|0?\\.[0-9]+|0", "total, or a number from 0 to 1")
         .map(share -> share.equals("total") ? 1 : Double.parseDouble(share));
   }
 
@@ -90,14 +94,15 @@ public record WorkloadSettings(Map<String, String> values) {
    * @throws IllegalArgumentException with one clear line if it is neither leader nor all
    */
   public boolean readsFromAll() {
-    return matching(READ_FROM, LEADER + "|" + ALL, LEADER + " or " + ALL).equals(Optional.of(ALL));
+    return validatedValue(READ_FROM, LEADER + "|" + ALL, LEADER + " or " + ALL)
+        .equals(Optional.of(ALL));
   }
 
   /**
-   * The average number of reads of a client at one node before it continues at another; empty if it
-   * leaves a node only after an error.
+   * The average number of reads that a client sends to one node before switching; empty if it
+   * switches only after an error.
    *
-   * @throws IllegalArgumentException with one clear line if it is no number of at least 1
+   * @throws IllegalArgumentException with one clear line if the setting is not a positive integer
    */
   public OptionalInt readsPerNode() {
     for (String name : List.of(READS_PER_NODE, USUAL_READS_PER_NODE)) {
@@ -109,19 +114,19 @@ public record WorkloadSettings(Map<String, String> values) {
   }
 
   /**
-   * The number of clients that share a connection, on which each sends its requests without waiting
-   * for the responses to the others; 1 if each has its own.
+   * The number of clients that share a connection, each sending requests without waiting for the
+   * others' responses; 1 if connections are not shared.
    *
-   * @throws IllegalArgumentException with one clear line if it is no number of at least 1
+   * @throws IllegalArgumentException with one clear line if the setting is not a positive integer
    */
   public int pipeline() {
     return count(PIPELINE, 1);
   }
 
   /**
-   * How many times as high the rate is while a fault begins or ends; 1 for a steady load.
+   * The rate multiplier while a fault begins or ends; 1 for a steady load.
    *
-   * @throws IllegalArgumentException with one clear line if it is no number of at least 1
+   * @throws IllegalArgumentException with one clear line if the setting is not a positive integer
    */
   public int surge() {
     return count(SURGE, 1);
@@ -134,7 +139,7 @@ public record WorkloadSettings(Map<String, String> values) {
    */
   public OptionalInt ballastBytes() {
     String expected = "off, or the size of the largest value, from 1k to 1m";
-    String text = matching(BALLAST, "off|[1-9][0-9]{0,2}k|1m", expected).orElse("off");
+    String text = validatedValue(BALLAST, "off|[1-9][0-9]{0,2}k|1m", expected).orElse("off");
     return text.equals("off")
         ? OptionalInt.empty()
         : OptionalInt.of((int) MemorySize.parse(text).bytes());
@@ -147,7 +152,7 @@ public record WorkloadSettings(Map<String, String> values) {
    */
   public String reads() {
     String expected = "one of " + String.join(", ", READ_PROMISES);
-    return matching(READS, String.join("|", READ_PROMISES), expected)
+    return validatedValue(READS, String.join("|", READ_PROMISES), expected)
         .orElse(READ_PROMISES.getFirst());
   }
 
@@ -156,7 +161,7 @@ public record WorkloadSettings(Map<String, String> values) {
     return with(READ_FROM, ALL);
   }
 
-  /** A copy in which clients continue at another node after this many reads on average. */
+  /** A copy in which clients switch nodes after this many reads on average. */
   public WorkloadSettings withReadsPerNode(int reads) {
     return with(READS_PER_NODE, Integer.toString(reads));
   }
@@ -176,10 +181,10 @@ public record WorkloadSettings(Map<String, String> values) {
   public String label() {
     Map<String, String> shown = new TreeMap<>(values);
     shown.remove(USUAL_READS_PER_NODE);
-    return OptionType.pairsText(shown);
+    return OptionType.formatPairs(shown);
   }
 
-  private Optional<String> matching(String name, String regex, String expected) {
+  private Optional<String> validatedValue(String name, String regex, String expected) {
     Optional<String> text = text(name);
     if (text.isPresent() && !text.get().matches(regex)) {
       throw new IllegalArgumentException("%s=%s: must be %s".formatted(name, text.get(), expected));

@@ -4,11 +4,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.ServiceLoader;
 
-/** Brings several workloads: a system under test with its own, or a module of Minos. */
+/**
+ * Provides several workloads. Implemented by Minos modules, and by systems under test that have
+ * their own workloads.
+ */
 public interface WorkloadSource {
   List<Workload> ownWorkloads();
 
-  /** The workloads of the modules on the class path, and then these of the user. */
+  /** The workloads of the modules on the class path, followed by the given user workloads. */
   static List<Workload> builtInAnd(Iterable<Workload> others) {
     List<Workload> all = new ArrayList<>();
     ServiceLoader.load(WorkloadSource.class, WorkloadSource.class.getClassLoader())

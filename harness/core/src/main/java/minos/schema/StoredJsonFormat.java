@@ -9,10 +9,9 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 /**
  * The kinds of JSON files that Minos stores, with their schema versions.
  *
- * <p>New fields do not need a new version; existing fields keep their meaning. Files of lines
- * ({@code history.jsonl}, {@code results.jsonl} and so on) have no version of their own: they share
- * that of the {@code run.json} or {@code suite.json} beside them, which rises with a change to any
- * of them.
+ * <p>New fields do not need a new version; existing fields keep their meaning. JSON Lines files
+ * ({@code history.jsonl}, {@code results.jsonl} and so on) share the version of the {@code
+ * run.json} or {@code suite.json} beside them, which is raised when any of these formats changes.
  */
 public enum StoredJsonFormat {
   RUN("run.json", 1),
@@ -29,10 +28,10 @@ public enum StoredJsonFormat {
   /** A line of {@code minos check --json}. */
   CHECK("a line of check --json", 1);
 
-  private static final String VERSION = "schemaVersion";
+  private static final String VERSION_FIELD = "schemaVersion";
 
-  /** The beginning of the parser's message about an incomplete text. */
-  private static final String CUT_OFF = "Unexpected end-of-input";
+  /** The prefix of the parser's message about truncated input. */
+  private static final String TRUNCATION_MESSAGE = "Unexpected end-of-input";
 
   private final String file;
   private final int version;
@@ -54,7 +53,7 @@ public enum StoredJsonFormat {
 
   /** Creates a JSON object that begins with the schema version. */
   public ObjectNode newObject() {
-    return JSON.createObjectNode().put(VERSION, version);
+    return JSON.createObjectNode().put(VERSION_FIELD, version);
   }
 
   /**
@@ -72,23 +71,24 @@ public enum StoredJsonFormat {
       if (!root.isObject()) {
         throw UnreadableJsonException.damaged(source, "is not a JSON object");
       }
-      JsonNode found = root.path(VERSION);
-      if (!found.isMissingNode() && !(found.isInt() && found.intValue() == version)) {
-        throw UnreadableJsonException.unknownVersion(source, found.toString(), version);
+      JsonNode storedVersion = root.path(VERSION_FIELD);
+      if (!storedVersion.isMissingNode()
+          && !(storedVersion.isInt() && storedVersion.intValue() == version)) {
+        throw UnreadableJsonException.unknownVersion(source, storedVersion.toString(), version);
       }
       return root;
     } catch (JsonProcessingException e) {
       int line = e.getLocation() == null ? 1 : e.getLocation().getLineNr();
-      String what = e.getOriginalMessage().lines().findFirst().orElse("");
+      String parserMessage = e.getOriginalMessage().lines().findFirst().orElse("");
       throw UnreadableJsonException.damaged(
           source,
-          what.startsWith(CUT_OFF)
+          parserMessage.startsWith(TRUNCATION_MESSAGE)
               ? "is cut off in line " + line
-              : "is not valid JSON in line " + line + ": " + what);
+              : "is not valid JSON in line " + line + ": " + parserMessage);
     }
   }
 
   public static boolean isVersionField(String field) {
-    return field.equals(VERSION);
+    return field.equals(VERSION_FIELD);
   }
 }

@@ -16,10 +16,10 @@ import minos.time.Attempt;
  * machine is busy, or if clusters do not start.
  */
 final class CandidateBatches<R> {
-  private static final long LOOK_NANOS = 1_000_000_000;
+  private static final long POLL_NANOS = 1_000_000_000;
 
-  /** The share of all processors from which no further run is started. */
-  private static final double BUSY = 0.7;
+  /** The CPU utilization of the machine at which no further run is started. */
+  private static final double CPU_LOAD_MAX = 0.7;
 
   /**
    * How long to wait for the removal of clusters after runs were cut off; a longer removal ends in
@@ -27,45 +27,45 @@ final class CandidateBatches<R> {
    */
   private static final long REMOVAL_NANOS = 2_000_000_000;
 
-  private final Function<RunSchedule, ScheduleExecution<R>> runs;
-  private int together;
+  private final Function<RunSchedule, ScheduleExecution<R>> runFactory;
+  private int parallelism;
   private final ShrinkDeadline deadline;
   private final RealTrials.Listener listener;
-  private final ParallelRuns<Active<R>, Ending<R>> pool = new ParallelRuns<>();
+  private final ParallelRuns<ActiveRun<R>, Ending<R>> pool = new ParallelRuns<>();
   private int finished;
   private long failureNanos;
 
   /**
    * A run in progress, compared by identity, since the same schedule can be tried twice at a time.
    */
-  private static final class Active<R> {
-    private final Reduction tried;
+  private static final class ActiveRun<R> {
+    private final Reduction candidate;
     private final ScheduleExecution<R> run;
-    private final long begun;
+    private final long nanosLeftAtStart;
 
-    Active(Reduction tried, ScheduleExecution<R> run, long begun) {
-      this.tried = tried;
+    ActiveRun(Reduction candidate, ScheduleExecution<R> run, long nanosLeftAtStart) {
+      this.candidate = candidate;
       this.run = run;
-      this.begun = begun;
+      this.nanosLeftAtStart = nanosLeftAtStart;
     }
   }
 
-  record Failed<R>(RunSchedule tried, FailedRun<R> run) {}
+  record Failed<R>(RunSchedule candidate, FailedRun<R> run) {}
 
   /**
    * The results of a series of runs.
    *
-   * @param finished number of runs that were not cut off
+   * @param finished the number of runs that were not aborted
    */
   record Batch<R>(List<Failed<R>> failed, int started, int finished) {}
 
   CandidateBatches(
-      Function<RunSchedule, ScheduleExecution<R>> runs,
-      int together,
+      Function<RunSchedule, ScheduleExecution<R>> runFactory,
+      int parallelism,
       ShrinkDeadline deadline,
       RealTrials.Listener listener) {
-    this.runs = runs;
-    this.together = together;
+    this.runFactory = runFactory;
+    this.parallelism = parallelism;
     this.deadline = deadline;
     this.listener = listener;
   }
@@ -75,7 +75,10 @@ final class CandidateBatches<R> {
     return finished;
   }
 
-  /** How long the latest failed run took with the start of its cluster, over the runs at a time. */
+  /**
+   * The duration of the latest failed run, including cluster startup, divided by the number of
+   * concurrent runs.
+   */
   long failureNanos() {
     return failureNanos;
   }
@@ -91,33 +94,35 @@ final class CandidateBatches<R> {
     int before = finished;
     int started = 0;
     while (true) {
-      long left = deadline.leftNanos() - reserveNanos;
-      boolean goesOn = left > 0 && failed.size() < failuresMax;
-      if (goesOn) {
-        // One at a time, since a run shows in the load only when its cluster has started.
+      long remainingNanos = deadline.remainingNanos() - reserveNanos;
+      boolean shouldContinue = remainingNanos > 0 && failed.size() < failuresMax;
+      if (shouldContinue) {
+        // Start one run at a time, since a run affects the CPU load only once its cluster has
+        // started.
         if (schedules.hasNext()
-            && (pool.active().isEmpty() || (pool.active().size() < together && hasRoom()))) {
+            && (pool.active().isEmpty() || (pool.active().size() < parallelism && hasSpareCpu()))) {
           start(schedules.next());
           started++;
         }
       } else {
         pool.active().forEach(one -> one.run.cutOff());
       }
-      if (pool.active().isEmpty() || left < -REMOVAL_NANOS) {
+      if (pool.active().isEmpty() || remainingNanos < -REMOVAL_NANOS) {
         return new Batch<>(failed, started, finished - before);
       }
-      await(goesOn ? Math.min(left, LOOK_NANOS) : LOOK_NANOS, failed);
+      await(shouldContinue ? Math.min(remainingNanos, POLL_NANOS) : POLL_NANOS, failed);
     }
   }
 
   /** On a machine that is busy, nodes time out, and runs no longer show what their faults do. */
-  private static boolean hasRoom() {
+  private static boolean hasSpareCpu() {
     return !(ManagementFactory.getOperatingSystemMXBean() instanceof OperatingSystemMXBean system)
-        || system.getCpuLoad() < BUSY;
+        || system.getCpuLoad() < CPU_LOAD_MAX;
   }
 
   private void start(Reduction next) {
-    Active<R> started = new Active<>(next, runs.apply(next.schedule()), deadline.leftNanos());
+    ActiveRun<R> started =
+        new ActiveRun<>(next, runFactory.apply(next.schedule()), deadline.remainingNanos());
     pool.start(started, started.run::execute);
   }
 
@@ -125,28 +130,29 @@ final class CandidateBatches<R> {
     try {
       pool.next(Duration.ofNanos(nanos))
           .ifPresentOrElse(
-              one -> ended(one.job(), one.result(), failed),
+              one -> onRunEnded(one.job(), one.result(), failed),
               () -> listener.waiting(pool.active().size()));
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
-      deadline.bringForward();
+      deadline.expireNow();
     }
   }
 
-  private void ended(Active<R> run, Attempt<Ending<R>> result, List<Failed<R>> failed) {
+  private void onRunEnded(ActiveRun<R> run, Attempt<Ending<R>> result, List<Failed<R>> failed) {
     Ending<R> ending =
         result instanceof Attempt.Failed<Ending<R>>(Exception cause)
             ? new Ending.Aborted<>(String.valueOf(cause.getMessage()), false)
             : result.orThrow(RuntimeException.class);
     if (ending instanceof Ending.Failed<R>(FailedRun<R> failure)) {
-      failed.add(new Failed<>(run.tried.schedule(), failure));
-      failureNanos = (run.begun - deadline.leftNanos()) / (1 + pool.active().size());
+      failed.add(new Failed<>(run.candidate.schedule(), failure));
+      failureNanos =
+          (run.nanosLeftAtStart - deadline.remainingNanos()) / (1 + pool.active().size());
     }
     if (ending instanceof Ending.Aborted<R>(String why, boolean cutOff)) {
-      together = cutOff ? together : Math.max(1, together / 2);
+      parallelism = cutOff ? parallelism : Math.max(1, parallelism / 2);
     } else {
       finished++;
     }
-    listener.ended(run.tried.what(), run.tried.schedule(), ending);
+    listener.ended(run.candidate.description(), run.candidate.schedule(), ending);
   }
 }

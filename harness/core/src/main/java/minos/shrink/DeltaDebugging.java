@@ -14,9 +14,11 @@ final class DeltaDebugging {
   private DeltaDebugging() {}
 
   /**
+   * Minimizes a failing list.
+   *
    * @param firstThatFails returns the index of the first candidate that still fails; empty if none
    *     does
-   * @return a part of the list that still fails
+   * @return a subsequence that still fails
    */
   static <T> List<T> reduce(List<T> whole, Function<List<List<T>>, OptionalInt> firstThatFails) {
     if (whole.isEmpty() || firstThatFails.apply(List.of(List.of())).isPresent()) {
@@ -25,7 +27,7 @@ final class DeltaDebugging {
     List<T> current = List.copyOf(whole);
     int parts = 2;
     while (current.size() > 1) {
-      List<List<T>> candidates = without(current, Math.min(parts, current.size()));
+      List<List<T>> candidates = complements(current, Math.min(parts, current.size()));
       OptionalInt failing = firstThatFails.apply(candidates);
       if (failing.isPresent()) {
         current = candidates.get(failing.getAsInt());
@@ -43,7 +45,7 @@ final class DeltaDebugging {
    * Returns one copy of the list for each part, without that part; the copy without the last part
    * comes first.
    */
-  static <T> List<List<T>> without(List<T> list, int parts) {
+  static <T> List<List<T>> complements(List<T> list, int parts) {
     List<List<T>> candidates = new ArrayList<>();
     for (int part = parts - 1; part >= 0; part--) {
       int from = (int) ((long) part * list.size() / parts);

@@ -11,7 +11,7 @@ import minos.cluster.Client;
 import minos.history.Op;
 import minos.history.Operation;
 
-/** The operations of a run as they happened, of which some can be executed again. */
+/** The operations of a run as they happened. Builds schedules that replay some of them. */
 final class ExecutedOperations {
   private static final String NODE = "node";
 
@@ -19,59 +19,62 @@ final class ExecutedOperations {
   private final List<Executed> all = new ArrayList<>();
 
   /**
-   * @param client number of its client
-   * @param node index of the node that was asked
+   * An operation as it was executed.
+   *
+   * @param client the number of its client
+   * @param node the index of the node that received it
    * @param isFinal whether it was a read after all faults were healed
    * @param contradicts whether it is part of the contradiction
    */
   record Executed(Operation operation, int client, int node, boolean isFinal, boolean contradicts) {
-    long begun() {
+    long startNanos() {
       return operation.invocation().time();
     }
 
     /** The time at which the operation completed, or began if it never completed. */
-    long ended() {
-      return operation.completion().map(Op::time).orElse(begun());
+    long endNanos() {
+      return operation.completion().map(Op::time).orElse(startNanos());
     }
 
     /**
      * A copy that is executed as a final read: after all faults are healed, and repeated until it
      * succeeds.
      */
-    Executed afterHealing() {
+    Executed asFinalRead() {
       return new Executed(operation, client, node, true, contradicts);
     }
   }
 
   ExecutedOperations(FailedRun<?> run) {
     schedule = run.schedule();
-    Set<Long> core = new HashSet<>();
-    run.contradiction().forEach(operation -> core.add(operation.invocation().index()));
-    Map<Integer, Integer> left = new HashMap<>();
-    schedule.ops().forEach(op -> left.merge(op.process(), 1, Integer::sum));
+    Set<Long> contradictionIndexes = new HashSet<>();
+    run.contradiction()
+        .forEach(operation -> contradictionIndexes.add(operation.invocation().index()));
+    Map<Integer, Integer> remainingByClient = new HashMap<>();
+    schedule.ops().forEach(op -> remainingByClient.merge(op.process(), 1, Integer::sum));
     for (Operation operation : run.history().operations()) {
       int client = operation.process() % schedule.clients();
       // Each client does what the schedule says, and then its share of the final reads.
-      boolean isFinal = left.merge(client, -1, Integer::sum) < 0;
+      boolean isFinal = remainingByClient.merge(client, -1, Integer::sum) < 0;
       all.add(
           new Executed(
               operation,
               client,
-              nodeAsked(operation),
+              targetNode(operation),
               isFinal,
-              core.contains(operation.invocation().index())));
+              contradictionIndexes.contains(operation.invocation().index())));
     }
   }
 
   /**
-   * The node that an operation asked: the one named in the answer, otherwise the one with which its
-   * client began.
+   * The node that received an operation: the node named in the answer, or else the client's initial
+   * node.
    */
-  private int nodeAsked(Operation operation) {
+  private int targetNode(Operation operation) {
     String named =
         operation.completion().map(op -> String.valueOf(op.extra().get(NODE))).orElse("");
-    int known = schedule.nodeNames().indexOf(named);
-    return known >= 0 ? known : operation.process() % schedule.nodes();
+    int nodeIndex = schedule.nodeNames().indexOf(named);
+    return nodeIndex >= 0 ? nodeIndex : operation.process() % schedule.nodes();
   }
 
   List<Executed> all() {
@@ -83,28 +86,30 @@ final class ExecutedOperations {
   }
 
   /**
-   * The schedule with only these operations, at the times at which they began, and at the same
-   * nodes as far as that needs no more clients.
+   * Returns a schedule with only these operations, at their original start times. They go to their
+   * original nodes unless that needs more clients.
    */
-  RunSchedule scheduleOf(List<Executed> some) {
+  RunSchedule scheduleOf(List<Executed> subset) {
     boolean namesNodes =
-        some.stream()
-            .allMatch(one -> one.operation().invocation().extra().containsKey(Client.CONTINUE_AT));
-    RunSchedule byNode = scheduleOf(some, numbersByNode());
+        subset.stream()
+            .allMatch(executed ->
+                executed.operation().invocation().extra().containsKey(Client.CONTINUE_AT));
+    RunSchedule byNode = scheduleOf(subset, numbersByNode());
     return namesNodes || byNode.clients() > schedule.clients()
-        ? scheduleOf(some, Executed::client)
+        ? scheduleOf(subset, Executed::client)
         : byNode;
   }
 
-  private RunSchedule scheduleOf(List<Executed> some, ToIntFunction<Executed> client) {
+  private RunSchedule scheduleOf(List<Executed> subset, ToIntFunction<Executed> client) {
     List<Op> ops = new ArrayList<>();
     List<Op> finalReads = new ArrayList<>();
-    for (Executed one : some) {
-      Op invocation = one.operation().invocation();
-      if (one.isFinal()) {
-        finalReads.add(RunSchedule.at(invocation, 0, 0));
+    for (Executed executed : subset) {
+      Op invocation = executed.operation().invocation();
+      if (executed.isFinal()) {
+        finalReads.add(RunSchedule.reschedule(invocation, 0, 0));
       } else {
-        ops.add(RunSchedule.at(invocation, one.begun(), client.applyAsInt(one)));
+        ops.add(
+            RunSchedule.reschedule(invocation, executed.startNanos(), client.applyAsInt(executed)));
       }
     }
     return schedule
@@ -114,17 +119,18 @@ final class ExecutedOperations {
   }
 
   /**
-   * Clients that find their node themselves begin with the node of their number. Of three nodes,
-   * those that asked n2 therefore become 1, 4, 7 and so on.
+   * A client that chooses its own node starts at the node given by its number. So with three nodes,
+   * the clients that used n2 are renumbered 1, 4, 7 and so on.
    */
   private ToIntFunction<Executed> numbersByNode() {
     Map<List<Integer>, Integer> numbers = new HashMap<>();
     Map<Integer, Integer> clientsOfNode = new HashMap<>();
-    return one ->
+    return executed ->
         numbers.computeIfAbsent(
-            List.of(one.client(), one.node()),
+            List.of(executed.client(), executed.node()),
             any ->
-                one.node()
-                    + (clientsOfNode.merge(one.node(), 1, Integer::sum) - 1) * schedule.nodes());
+                executed.node()
+                    + (clientsOfNode.merge(executed.node(), 1, Integer::sum) - 1)
+                        * schedule.nodes());
   }
 }

@@ -11,48 +11,60 @@ import minos.history.Operation;
 /**
  * A failed run of the user's programs.
  *
- * @param schedule what it executed
+ * @param schedule the schedule that it executed
  * @param contradiction the operations that contradict each other; empty if only the nodes failed
- * @param otherNanos when a finding showed that is not in the history, such as wrong ballast or a
+ * @param otherFindingNanos the times of findings outside the history, such as wrong ballast or a
  *     crash
- * @param mishaps messages between nodes that were lost, duplicated or late
- * @param recording its files, for whoever executes runs
+ * @param messageFaults messages between nodes that were lost, duplicated or late
+ * @param recording the run's files, for the code that executes runs
  */
 public record FailedRun<R>(
     RunSchedule schedule,
     History history,
     List<Operation> contradiction,
-    List<Long> otherNanos,
-    List<Mishap> mishaps,
+    List<Long> otherFindingNanos,
+    List<Mishap> messageFaults,
     R recording) {
 
   public FailedRun {
     contradiction = List.copyOf(contradiction);
-    mishaps = List.copyOf(mishaps);
+    messageFaults = List.copyOf(messageFaults);
   }
 
-  /** A copy from which only scenarios are made, in which the workload generates the operations. */
-  public FailedRun<R> withoutItsOperations() {
+  /**
+   * Returns a copy without fixed operations. It shrinks only to scenarios, in which the workload
+   * generates the operations.
+   */
+  public FailedRun<R> asScenario() {
     return new FailedRun<>(
-        schedule.generating(Duration.ZERO), history, contradiction, otherNanos, mishaps, recording);
+        schedule.withGeneratedLoad(Duration.ZERO),
+        history,
+        contradiction,
+        otherFindingNanos,
+        messageFaults,
+        recording);
   }
 
   /** A copy whose schedule has the operations that the workload has generated. */
-  FailedRun<R> withItsOperations() {
-    RunSchedule fixed = schedule.replaying(RunSchedule.invocations(history, schedule.clients()));
-    return schedule.load().isEmpty()
+  FailedRun<R> withRecordedOperations() {
+    RunSchedule fixed = schedule.withFixedOps(RunSchedule.invocations(history, schedule.clients()));
+    return schedule.generatedLoad().isEmpty()
         ? this
-        : new FailedRun<>(fixed, history, contradiction, otherNanos, mishaps, recording);
+        : new FailedRun<>(
+            fixed, history, contradiction, otherFindingNanos, messageFaults, recording);
   }
 
   /** When each operation of the contradiction ended. */
   LongStream contradictionNanos() {
     return contradiction.isEmpty()
-        ? otherNanos.stream().mapToLong(Long::longValue)
+        ? otherFindingNanos.stream().mapToLong(Long::longValue)
         : contradiction.stream().mapToLong(one -> one.completion().orElse(one.invocation()).time());
   }
 
-  /** When it failed: at the contradiction, at a fault that could not be healed, or at its end. */
+  /**
+   * When the run failed: at the contradiction, at a fault that could not be healed, or at the end
+   * of the run.
+   */
   long failedNanos() {
     long unhealed =
         schedule.faults().stream()

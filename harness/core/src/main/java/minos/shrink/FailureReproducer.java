@@ -26,20 +26,21 @@ import minos.run.Workload;
  * Runs the reduced schedules that shrinking tries, and checks whether they fail in the same way as
  * the recorded run.
  *
- * @param pattern the run's test, for all settings that are not in a schedule
- * @param detector what must detect the failure
- * @param wanted the finding that a run must have; empty if the recorded run has failed without a
- *     clear one
- * @param others receives the smallest schedule with each other finding, by the title of that
- * @param isOver whether to abandon a run, which then counts as one that does not fail
+ * @param baseTest the run's test, which supplies all settings that are not in a schedule
+ * @param detector the detector that must report the failure
+ * @param targetFinding the finding to reproduce; empty if the recorded run failed without a clear
+ *     finding
+ * @param otherFailures collects the smallest schedule for each other finding, by the finding's
+ *     title
+ * @param isOver whether to abandon a run, which then counts as passing
  */
 public record FailureReproducer(
-    Test pattern,
+    Test baseTest,
     Workload workload,
     SystemUnderTest system,
     BugDetector detector,
-    Optional<Finding> wanted,
-    Map<String, OtherFailure> others,
+    Optional<Finding> targetFinding,
+    Map<String, OtherFailure> otherFailures,
     BooleanSupplier isOver)
     implements Predicate<RunSchedule> {
   /**
@@ -47,7 +48,7 @@ public record FailureReproducer(
    *
    * @param title names what was detected in the recorded run
    */
-  public record Reproduction(RunSchedule schedule, FailureReproducer failing, String title) {}
+  public record Reproduction(RunSchedule schedule, FailureReproducer reproducer, String title) {}
 
   /** A schedule that has another finding instead of the wanted one. */
   public record OtherFailure(RunSchedule schedule, BugDetector detector) {}
@@ -65,45 +66,49 @@ public record FailureReproducer(
       Workload workload,
       SystemUnderTest system,
       BooleanSupplier isOver) {
-    RunSchedule asking = RunSchedule.of(test, history, faults, true);
+    RunSchedule withRetries = RunSchedule.of(test, history, faults, true);
     // Liveness comes last: its check kills nodes, which the other detectors must not depend on.
-    Set<BugDetector> during = EnumSet.complementOf(EnumSet.of(BugDetector.LIVENESS));
-    Map<BugDetector, Trial.Detection> early =
-        detections(asking, test, workload, system, during, isOver);
-    Map<BugDetector, Trial.Detection> seen =
-        early.isEmpty()
-            ? detections(asking, test, workload, system, EnumSet.of(BugDetector.LIVENESS), isOver)
-            : early;
+    Set<BugDetector> safetyDetectors = EnumSet.complementOf(EnumSet.of(BugDetector.LIVENESS));
+    Map<BugDetector, Trial.Detection> safetyDetections =
+        runDetectors(withRetries, test, workload, system, safetyDetectors, isOver);
+    Map<BugDetector, Trial.Detection> detected =
+        safetyDetections.isEmpty()
+            ? runDetectors(
+                withRetries, test, workload, system, EnumSet.of(BugDetector.LIVENESS), isOver)
+            : safetyDetections;
     // A failure that clients see has priority.
     return Stream.concat(Stream.of(BugDetector.HISTORY), Stream.of(BugDetector.values()))
-        .filter(seen::containsKey)
+        .filter(detected::containsKey)
         .findFirst()
         .map(detector -> {
-          Trial.Detection detection = Objects.requireNonNull(seen.get(detector));
-          FailureReproducer failing =
+          Trial.Detection detection = Objects.requireNonNull(detected.get(detector));
+          FailureReproducer reproducer =
               new FailureReproducer(
                   test,
                   workload,
                   system,
                   detector,
-                  findings(detection, asking).findFirst(),
+                  findings(detection, withRetries).findFirst(),
                   new ConcurrentSkipListMap<>(),
                   isOver);
-          RunSchedule plain = RunSchedule.of(test, history, faults, false);
-          return new Reproduction(failing.test(plain) ? plain : asking, failing, detection.title());
+          RunSchedule withoutRetries = RunSchedule.of(test, history, faults, false);
+          return new Reproduction(
+              reproducer.test(withoutRetries) ? withoutRetries : withRetries,
+              reproducer,
+              detection.title());
         });
   }
 
-  private static Map<BugDetector, Trial.Detection> detections(
+  private static Map<BugDetector, Trial.Detection> runDetectors(
       RunSchedule schedule,
-      Test pattern,
+      Test baseTest,
       Workload workload,
       SystemUnderTest system,
-      Set<BugDetector> asked,
+      Set<BugDetector> detectors,
       BooleanSupplier isOver) {
     try {
-      return new Trial(schedule.toTest(pattern), workload, system)
-          .run(asked, isOver)
+      return new Trial(schedule.toTest(baseTest), workload, system)
+          .run(detectors, isOver)
           .map(Trial.Result::detections)
           .orElse(Map.of());
     } catch (ClusterFailed | RuntimeException e) {
@@ -114,31 +119,31 @@ public record FailureReproducer(
 
   @Override
   public boolean test(RunSchedule schedule) {
-    // These two only look, so they do not change the run.
-    Set<BugDetector> asked = EnumSet.of(detector, BugDetector.HISTORY, BugDetector.NODE);
-    Map<BugDetector, Trial.Detection> seen =
-        detections(schedule, pattern, workload, system, asked, isOver);
-    Trial.Detection same = seen.get(detector);
-    if (same != null && hasWanted(findings(same, schedule).toList())) {
+    // HISTORY and NODE only observe, so they do not change the run.
+    Set<BugDetector> detectors = EnumSet.of(detector, BugDetector.HISTORY, BugDetector.NODE);
+    Map<BugDetector, Trial.Detection> detected =
+        runDetectors(schedule, baseTest, workload, system, detectors, isOver);
+    Trial.Detection same = detected.get(detector);
+    if (same != null && hasTargetFinding(findings(same, schedule).toList())) {
       return true;
     }
-    seen.forEach((by, detection) ->
+    detected.forEach((by, detection) ->
         findings(detection, schedule)
             .findFirst()
-            .ifPresent(other -> keep(other, new OtherFailure(schedule, by))));
+            .ifPresent(other -> keepIfSmaller(other, new OtherFailure(schedule, by))));
     return false;
   }
 
   private static Stream<Finding> findings(Trial.Detection detection, RunSchedule schedule) {
-    return detection.findings().stream().filter(schedule::canShow);
+    return detection.findings().stream().filter(schedule::canDistinguish);
   }
 
-  private boolean hasWanted(List<Finding> found) {
-    return wanted.map(it -> found.stream().anyMatch(it::matches)).orElse(found.isEmpty());
+  private boolean hasTargetFinding(List<Finding> found) {
+    return targetFinding.map(it -> found.stream().anyMatch(it::matches)).orElse(found.isEmpty());
   }
 
-  private void keep(Finding other, OtherFailure failure) {
-    others.merge(
+  private void keepIfSmaller(Finding other, OtherFailure failure) {
+    otherFailures.merge(
         other.title(),
         failure,
         BinaryOperator.minBy(Comparator.comparing(OtherFailure::schedule, RunSchedule.BY_SIZE)));

@@ -11,33 +11,38 @@ import minos.fault.schedule.FaultScript;
 
 /**
  * Creates scenarios from the faults of a failed run that were nearest to its contradiction. Healed
- * faults count like active ones: a restart may show its harm only long after it.
+ * faults count like active ones: the damage from a restart may appear only much later.
  */
 final class NearestFaults {
-  private static final List<Integer> COUNTS = List.of(2, 4, 8, 16, Integer.MAX_VALUE);
+  private static final List<Integer> FAULT_COUNTS = List.of(2, 4, 8, 16, Integer.MAX_VALUE);
 
   /** Clients need this long to make changes before the first fault, and to notice the last one. */
   private static final long MARGIN_NANOS = 500_000_000;
 
-  /** Enough for an election in most stores; longer times without a fault are cut to it. */
+  /** Enough for an election in most stores; longer gaps between faults are shortened to this. */
   private static final long GAP_MAX_NANOS = 2_000_000_000;
 
   private NearestFaults() {}
 
-  /** Returns the fewest faults first, and in each the nearest first, so that they go last. */
+  /**
+   * Returns the scenarios, those with the fewest faults first. Each lists its nearest faults first,
+   * so that they are removed last.
+   */
   static List<Reduction> of(FailedRun<?> run, Duration load) {
     long end = run.failedNanos();
     List<FaultScript.Entry> ranked =
         run.schedule().faults().stream()
             .filter(fault -> fault.begin() <= end)
-            .sorted(Comparator.comparingLong(fault -> distance(fault, run, end) + handicap(fault)))
+            .sorted(
+                Comparator.comparingLong(
+                    fault -> distance(fault, run, end) + distancePenalty(fault)))
             .map(fault ->
                 fault.during(
                     fault.begin(),
                     OptionalLong.of(
                         Math.min(end + MARGIN_NANOS, fault.end().orElse(Long.MAX_VALUE)))))
             .toList();
-    return COUNTS.stream()
+    return FAULT_COUNTS.stream()
         .map(count -> Math.min(count, ranked.size()))
         .distinct()
         .map(count ->
@@ -46,13 +51,13 @@ final class NearestFaults {
                     ? "all faults before the contradiction"
                     : "the %d faults nearest to the contradiction".formatted(count),
                 run.schedule()
-                    .generating(load)
-                    .withFaults(closeTogether(ranked.subList(0, count)))))
+                    .withGeneratedLoad(load)
+                    .withFaults(shortenGaps(ranked.subList(0, count)))))
         .toList();
   }
 
-  /** Slow packets and wrong clocks are there half of the time, and less often the cause. */
-  private static long handicap(FaultScript.Entry fault) {
+  /** Slow packets and wrong clocks are active half of the time, and are less often the cause. */
+  private static long distancePenalty(FaultScript.Entry fault) {
     return fault.fault().type().denseUse() == DenseUse.BACKGROUND ? MARGIN_NANOS : 0;
   }
 
@@ -65,18 +70,21 @@ final class NearestFaults {
         .orElseThrow();
   }
 
-  /** Removes most of the time before the first fault, and of the times in which none is active. */
-  static List<FaultScript.Entry> closeTogether(List<FaultScript.Entry> faults) {
+  /**
+   * Removes most of the time before the first fault, and shortens the gaps in which no fault is
+   * active.
+   */
+  static List<FaultScript.Entry> shortenGaps(List<FaultScript.Entry> faults) {
     List<FaultScript.Entry> moved = new ArrayList<>(faults);
-    long removed = 0;
-    long calmSince = 0;
+    long removedNanos = 0;
+    long gapStart = 0;
     for (FaultScript.Entry fault :
         faults.stream().sorted(Comparator.comparingLong(FaultScript.Entry::begin)).toList()) {
-      removed +=
-          Math.max(0, fault.begin() - calmSince - (calmSince == 0 ? MARGIN_NANOS : GAP_MAX_NANOS));
-      calmSince = Math.max(calmSince, fault.end().orElseThrow());
-      long earlier = removed;
-      moved.set(faults.indexOf(fault), fault.shifted(time -> time - earlier));
+      removedNanos +=
+          Math.max(0, fault.begin() - gapStart - (gapStart == 0 ? MARGIN_NANOS : GAP_MAX_NANOS));
+      gapStart = Math.max(gapStart, fault.end().orElseThrow());
+      long shiftNanos = removedNanos;
+      moved.set(faults.indexOf(fault), fault.shifted(time -> time - shiftNanos));
     }
     return moved;
   }

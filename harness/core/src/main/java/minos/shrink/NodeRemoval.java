@@ -12,28 +12,35 @@ import minos.run.OpScript;
 
 /** Removes nodes from a schedule, and renumbers the remaining nodes. */
 final class NodeRemoval {
-  private final List<String> before;
-  private final List<String> left;
+  private final List<String> originalNodes;
+  private final List<String> remainingNodes;
 
   /**
-   * @param nodes names of the nodes before
-   * @param gone names of the removed nodes
+   * Creates a removal.
+   *
+   * @param nodes the names of all original nodes
+   * @param removedNodes the names of the nodes to remove
    */
-  NodeRemoval(List<String> nodes, List<String> gone) {
-    this.before = nodes;
-    this.left = before.stream().filter(node -> !gone.contains(node)).toList();
+  NodeRemoval(List<String> nodes, List<String> removedNodes) {
+    this.originalNodes = nodes;
+    this.remainingNodes =
+        originalNodes.stream().filter(node -> !removedNodes.contains(node)).toList();
   }
 
   /** Returns a copy of the schedule without the removed nodes. */
-  RunSchedule of(RunSchedule from) {
+  RunSchedule applyTo(RunSchedule from) {
     RunSchedule fewer =
-        from.withNodes(left.size(), of(from.faults()))
+        from.withNodes(remainingNodes.size(), applyTo(from.faults()))
             .withOps(redirected(from.ops()))
             .withFinalReads(redirected(from.finalReads()));
-    return from.mishaps().map(mishaps -> fewer.withMishaps(left(mishaps))).orElse(fewer);
+    return from.messageFaults()
+        .map(mishaps -> fewer.withMessageFaults(remainingMessageFaults(mishaps)))
+        .orElse(fewer);
   }
 
-  /** Operations follow their node to its new name; those of a removed node may go anywhere. */
+  /**
+   * Operations follow their node to its new name; operations for a removed node may go to any node.
+   */
   private List<Op> redirected(List<Op> ops) {
     return ops.stream().map(this::redirected).toList();
   }
@@ -42,22 +49,23 @@ final class NodeRemoval {
     if (!(op.extra().get(Client.CONTINUE_AT) instanceof String node)) {
       return op;
     }
-    Invocation anywhere = NodeSwitches.anywhere(OpScript.invocation(op));
+    Invocation anywhere = NodeSwitches.routeAnywhere(OpScript.invocation(op));
     return newName(node)
-        .map(name -> NodeSwitches.at(name, anywhere))
+        .map(name -> NodeSwitches.routeTo(name, anywhere))
         .orElse(anywhere)
         .op(op.index(), op.time(), op.process());
   }
 
   /** The faults that still have a target. */
-  List<FaultScript.Entry> of(List<FaultScript.Entry> faults) {
+  List<FaultScript.Entry> applyTo(List<FaultScript.Entry> faults) {
     return faults.stream().flatMap(fault -> fault.renamed(this::newName).stream()).toList();
   }
 
   /** Returns the lost and delayed messages between the remaining nodes. */
-  List<Mishap> left(List<Mishap> mishaps) {
+  List<Mishap> remainingMessageFaults(List<Mishap> mishaps) {
     return mishaps.stream()
-        .filter(mishap -> left.contains(mishap.source()) && left.contains(mishap.target()))
+        .filter(mishap ->
+            remainingNodes.contains(mishap.source()) && remainingNodes.contains(mishap.target()))
         .map(mishap ->
             new Mishap(
                 newName(mishap.source()).orElseThrow(),
@@ -67,11 +75,11 @@ final class NodeRemoval {
         .toList();
   }
 
-  /** The new name of a node; empty if it is removed. Clients keep theirs. */
+  /** The new name of a node; empty if it is removed. Clients keep their names. */
   private Optional<String> newName(String name) {
-    int number = left.indexOf(name);
+    int number = remainingNodes.indexOf(name);
     return number >= 0
-        ? Optional.of(before.get(number))
-        : before.contains(name) ? Optional.empty() : Optional.of(name);
+        ? Optional.of(originalNodes.get(number))
+        : originalNodes.contains(name) ? Optional.empty() : Optional.of(name);
   }
 }

@@ -14,25 +14,26 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Trials with the user's programs. Their timing varies, so a failure has a rate: a smaller schedule
- * counts only if it fails twice, and a scenario runs for as long as the measured rate needs.
+ * Trials with the user's programs. Their timing varies, so failures are probabilistic: a smaller
+ * schedule counts only if it fails twice, and a scenario's duration depends on the measured failure
+ * rate.
  */
 public final class RealTrials<R> implements Trials {
   /** How often the smallest run is repeated, to show how often it fails. */
   private static final int REPEATS = 10;
 
   /**
-   * A scenario that fails as often as the present one fails within so many of its mean times with a
-   * chance of 92 %.
+   * The duration of a trial's load, as a multiple of the mean time to failure. A scenario that
+   * fails as often as the current one fails within it with a probability of 92 %.
    */
-  private static final double MEAN_TIMES = 2.5;
+  private static final double TRIAL_MTTF_FACTOR = 2.5;
 
-  /** The same for the result, with a chance of 99 %. */
-  private static final double MEAN_TIMES_OF_RESULT = 5;
+  /** The same multiple for the final scenario, for a probability of 99 %. */
+  private static final double RESULT_MTTF_FACTOR = 5;
 
   private static final Duration LOAD_MIN = Duration.ofSeconds(8);
   private static final Duration LOAD_MAX = Duration.ofSeconds(30);
-  private static final Duration LOAD_MAX_OF_RESULT = Duration.ofSeconds(90);
+  private static final Duration RESULT_LOAD_MAX = Duration.ofSeconds(90);
 
   private final FailedRun<R> recorded;
   private final boolean keepsOperations;
@@ -43,148 +44,163 @@ public final class RealTrials<R> implements Trials {
   /** The schedules that have passed, without their seeds and loads. */
   private final Set<RunSchedule> passed = new HashSet<>();
 
-  /** The mean time of load until the smallest run fails. */
-  private long meanNanos;
+  /** The smallest run's mean time to failure under load. */
+  private long meanNanosToFailure;
 
-  /** Receives what happens. */
+  /** Receives progress reports. */
   public interface Listener {
     Listener NONE = new Listener() {};
 
     /**
-     * @param what was left or removed
+     * Called when a run has ended.
+     *
+     * @param description describes what the reduction kept or removed
      */
-    default void ended(String what, RunSchedule schedule, ScheduleExecution.Ending<?> ending) {}
+    default void ended(
+        String description, RunSchedule schedule, ScheduleExecution.Ending<?> ending) {}
 
     /** Called about once a second if no run ends. */
     default void waiting(int active) {}
   }
 
-  /** The smallest run that has failed, and how many of its repeats did. */
+  /** The smallest run that has failed, and how many of its repeats failed too. */
   public record Result<R>(FailedRun<R> smallest, int repeats, int failedRepeats) {}
 
   /**
-   * @param keepsOperations whether the recorded operations are sent again, and shrunk. Otherwise
-   *     the workload makes new ones, as long as there are faults: a client that follows the leader
-   *     would send the old ones to the wrong nodes
-   * @param together maximum number of runs at a time
+   * Creates the trials for a recorded failure.
+   *
+   * @param keepsOperations whether the recorded operations are replayed and shrunk. Otherwise the
+   *     workload generates new operations, as long as there are faults: a client that follows the
+   *     leader would send the recorded ones to the wrong nodes
+   * @param parallelism the maximum number of concurrent runs
    * @param runs creates a run of a schedule, which another thread executes
    */
   public RealTrials(
       FailedRun<R> recorded,
       boolean keepsOperations,
-      int together,
+      int parallelism,
       ShrinkDeadline deadline,
       Function<RunSchedule, ScheduleExecution<R>> runs,
       Listener listener) {
     this.recorded = recorded;
     this.keepsOperations = keepsOperations;
     this.deadline = deadline;
-    this.runs = new CandidateBatches<>(runs, together, deadline, listener);
+    this.runs = new CandidateBatches<>(runs, parallelism, deadline, listener);
     this.smallest = recorded;
   }
 
   @Override
   public List<Reduction> likelyCauses() {
     RunSchedule whole = smallest.schedule();
-    if (recorded.schedule().load().isPresent() || (!keepsOperations && !whole.faults().isEmpty())) {
+    if (recorded.schedule().generatedLoad().isPresent()
+        || (!keepsOperations && !whole.faults().isEmpty())) {
       return smallest.equals(recorded)
-          ? NearestFaults.of(recorded, load(MEAN_TIMES, LOAD_MAX))
+          ? NearestFaults.of(recorded, loadDuration(TRIAL_MTTF_FACTOR, LOAD_MAX))
           : List.of();
     }
     List<Reduction> causes =
-        new ArrayList<>(ReductionsToContradiction.of(smallest.withItsOperations()));
+        new ArrayList<>(ReductionsToContradiction.of(smallest.withRecordedOperations()));
     if (smallest.equals(recorded)) {
       causes.add(new Reduction("the whole run", whole));
       return causes;
     }
-    if (whole.mishaps().isEmpty() && keepsOperations) {
+    if (whole.messageFaults().isEmpty() && keepsOperations) {
       causes.add(new Reduction("no lost messages", whole.withReliableNetwork(List.of())));
       causes.add(
-          new Reduction("the same lost messages", whole.withReliableNetwork(smallest.mishaps())));
+          new Reduction(
+              "the same lost messages", whole.withReliableNetwork(smallest.messageFaults())));
     }
     causes.removeIf(cause ->
-        whole.load().isEmpty() && RunSchedule.BY_SIZE.compare(cause.schedule(), whole) >= 0);
+        whole.generatedLoad().isEmpty()
+            && RunSchedule.BY_SIZE.compare(cause.schedule(), whole) >= 0);
     return causes;
   }
 
   @Override
-  public Optional<Failure> first(List<Reduction> candidates, int seeds) {
-    List<RunSchedule> plain = candidates.stream().map(one -> plain(timed(one).schedule())).toList();
-    List<Reduction> fresh =
+  public Optional<Failure> findFailing(List<Reduction> candidates, int seeds) {
+    List<RunSchedule> normalized =
+        candidates.stream().map(one -> normalize(withTrialTiming(one).schedule())).toList();
+    List<Reduction> untried =
         candidates.stream()
-            .map(this::timed)
-            .filter(one -> !passed.contains(plain(one.schedule())))
+            .map(this::withTrialTiming)
+            .filter(one -> !passed.contains(normalize(one.schedule())))
             .toList();
-    // Fixed operations meet a fault only once in a run, so they get a second run. So do the first
-    // guesses, which are few.
+    // Fixed operations meet a fault only once in a run, so they get a second run. The few initial
+    // candidates get a second run, too.
     Iterator<Reduction> tries =
         Stream.concat(
-                fresh.stream(),
-                fresh.stream()
-                    .filter(one -> one.schedule().load().isEmpty() || smallest.equals(recorded))
-                    .map(one -> again(one.what(), one.schedule(), 1)))
+                untried.stream(),
+                untried.stream()
+                    .filter(one ->
+                        one.schedule().generatedLoad().isEmpty() || smallest.equals(recorded))
+                    .map(one -> reseed(one.description(), one.schedule(), 1)))
             .iterator();
     while (tries.hasNext() && !isOver()) {
       List<CandidateBatches.Failed<R>> failed =
           new ArrayList<>(runs.run(tries, 1, reserveNanos()).failed());
-      failed.sort(Comparator.comparingInt(found -> plain.indexOf(plain(found.tried()))));
-      for (CandidateBatches.Failed<R> found : failed) {
-        if (failsAgain(found.run())) {
-          return Optional.of(new Failure(plain.indexOf(plain(found.tried())), smallest.schedule()));
+      failed.sort(
+          Comparator.comparingInt(failure -> normalized.indexOf(normalize(failure.candidate()))));
+      for (CandidateBatches.Failed<R> failure : failed) {
+        if (acceptIfReproducible(failure.run())) {
+          return Optional.of(
+              new Failure(normalized.indexOf(normalize(failure.candidate())), smallest.schedule()));
         }
       }
     }
     if (smallest.equals(recorded)) {
-      // Nothing has failed yet, so the failure is rarer than it seemed: all get another, longer
-      // run.
-      meanNanos = load(MEAN_TIMES, LOAD_MAX).toNanos();
+      // Nothing has failed yet, so the failure is rarer than it seemed: all candidates get another,
+      // longer run.
+      meanNanosToFailure = loadDuration(TRIAL_MTTF_FACTOR, LOAD_MAX).toNanos();
     } else {
-      passed.addAll(plain);
+      passed.addAll(normalized);
     }
     return Optional.empty();
   }
 
-  private static RunSchedule plain(RunSchedule schedule) {
-    return (schedule.load().isEmpty() ? schedule : schedule.generating(Duration.ZERO)).withSeed(0);
+  private static RunSchedule normalize(RunSchedule schedule) {
+    return (schedule.generatedLoad().isEmpty()
+            ? schedule
+            : schedule.withGeneratedLoad(Duration.ZERO))
+        .withSeed(0);
   }
 
-  private Reduction timed(Reduction one) {
-    RunSchedule schedule = one.schedule();
-    return schedule.load().isEmpty()
-        ? one
+  private Reduction withTrialTiming(Reduction candidate) {
+    RunSchedule schedule = candidate.schedule();
+    return schedule.generatedLoad().isEmpty()
+        ? candidate
         : new Reduction(
-            one.what(),
+            candidate.description(),
             schedule
-                .withFaults(NearestFaults.closeTogether(schedule.faults()))
-                .generating(
-                    load(MEAN_TIMES, LOAD_MAX)
+                .withFaults(NearestFaults.shortenGaps(schedule.faults()))
+                .withGeneratedLoad(
+                    loadDuration(TRIAL_MTTF_FACTOR, LOAD_MAX)
                         .plusNanos(schedule.end())
                         .truncatedTo(ChronoUnit.SECONDS))
                 .withSeed(schedule.seed() + runs.finished()));
   }
 
-  private static Reduction again(String what, RunSchedule schedule, int number) {
-    return new Reduction(what, schedule.withSeed(schedule.seed() + number));
+  private static Reduction reseed(String description, RunSchedule schedule, int seedOffset) {
+    return new Reduction(description, schedule.withSeed(schedule.seed() + seedOffset));
   }
 
   /**
-   * Takes a run as the smallest one if it has not failed by luck. Anything is better than the
-   * recorded run.
+   * Accepts a run as the smallest if it fails again. The first failure needs no repeat, since
+   * anything is better than the recorded run.
    */
-  private boolean failsAgain(FailedRun<R> found) {
+  private boolean acceptIfReproducible(FailedRun<R> failure) {
     CandidateBatches.Batch<R> batch =
         smallest.equals(recorded)
             ? new CandidateBatches.Batch<>(List.of(), 0, 0)
-            : repeat(found.schedule(), 2, 1, reserveNanos());
+            : repeat(failure.schedule(), 2, 1, reserveNanos());
     if (batch.failed().isEmpty() && !smallest.equals(recorded)) {
       return false;
     }
-    smallest = found;
+    smallest = failure;
     long passedNanos =
-        found.schedule().load().map(Duration::toNanos).orElse(0L)
+        failure.schedule().generatedLoad().map(Duration::toNanos).orElse(0L)
             * (batch.finished() - batch.failed().size());
-    meanNanos =
-        (found.failedNanos()
+    meanNanosToFailure =
+        (failure.failedNanos()
                 + batch.failed().stream().mapToLong(one -> one.run().failedNanos()).sum()
                 + passedNanos)
             / (1 + batch.failed().size());
@@ -195,54 +211,57 @@ public final class RealTrials<R> implements Trials {
       RunSchedule schedule, int times, int failuresMax, long reserveNanos) {
     return runs.run(
         IntStream.rangeClosed(1, times)
-            .mapToObj(
-                number -> again("the same again", schedule, schedule.load().isEmpty() ? 0 : number))
+            .mapToObj(number ->
+                reseed("the same again", schedule, schedule.generatedLoad().isEmpty() ? 0 : number))
             .iterator(),
         failuresMax,
         reserveNanos);
   }
 
-  private Duration load(double meanTimes, Duration max) {
+  private Duration loadDuration(double mttfFactor, Duration max) {
     return Duration.ofNanos(
-        Math.clamp((long) (meanTimes * meanNanos), LOAD_MIN.toNanos(), max.toNanos()));
+        Math.clamp((long) (mttfFactor * meanNanosToFailure), LOAD_MIN.toNanos(), max.toNanos()));
   }
 
-  /** The other groups of faults with which the smallest scenario so far fails, too. */
-  public List<String> otherTriggers() {
+  /**
+   * Tries the smallest scenario with other fault groups, and returns the groups with which it also
+   * fails.
+   */
+  public List<String> findOtherTriggers() {
     return smallest.equals(recorded)
         ? List.of()
         : WeakerFaults.otherWaysToLag(smallest.schedule()).stream()
-            .filter(
-                other -> !repeat(timed(other).schedule(), 2, 1, reserveNanos()).failed().isEmpty())
-            .map(Reduction::what)
+            .filter(other ->
+                !repeat(withTrialTiming(other).schedule(), 2, 1, reserveNanos()).failed().isEmpty())
+            .map(Reduction::description)
             .toList();
   }
 
   /** Measures how often the smallest run fails, in the time that is left. */
-  public Result<R> result() {
+  public Result<R> measureResult() {
     if (smallest.equals(recorded)) {
       return new Result<>(recorded, 0, 0);
     }
-    RunSchedule found = smallest.schedule();
+    RunSchedule smallestSchedule = smallest.schedule();
     // A run ends at its failure, so a longer load costs nothing until the bug is fixed.
-    RunSchedule last =
-        found.load().isEmpty()
-            ? found
-            : found.generating(
-                load(MEAN_TIMES_OF_RESULT, LOAD_MAX_OF_RESULT)
-                    .plusNanos(found.end())
+    RunSchedule finalSchedule =
+        smallestSchedule.generatedLoad().isEmpty()
+            ? smallestSchedule
+            : smallestSchedule.withGeneratedLoad(
+                loadDuration(RESULT_MTTF_FACTOR, RESULT_LOAD_MAX)
+                    .plusNanos(smallestSchedule.end())
                     .plus(LOAD_MIN)
                     .truncatedTo(ChronoUnit.SECONDS));
-    CandidateBatches.Batch<R> batch = repeat(last, REPEATS, Integer.MAX_VALUE, 0);
-    FailedRun<R> shown =
-        found.load().isEmpty()
+    CandidateBatches.Batch<R> batch = repeat(finalSchedule, REPEATS, Integer.MAX_VALUE, 0);
+    FailedRun<R> reportedRun =
+        smallestSchedule.generatedLoad().isEmpty()
             ? smallest
             : batch.failed().stream()
                 .map(CandidateBatches.Failed::run)
                 .min(Comparator.comparingLong(FailedRun::failedNanos))
                 .orElse(smallest);
-    // A run that passes takes longest, so those that the deadline has cut off count as passed.
-    return new Result<>(shown, batch.started(), batch.failed().size());
+    // Passing runs take longest, so runs that the deadline cut off count as passed.
+    return new Result<>(reportedRun, batch.started(), batch.failed().size());
   }
 
   /** The time to reserve for the last repeats; at most a third of the whole time. */
@@ -259,7 +278,7 @@ public final class RealTrials<R> implements Trials {
 
   @Override
   public boolean isOver() {
-    return deadline.leftNanos() <= reserveNanos();
+    return deadline.remainingNanos() <= reserveNanos();
   }
 
   @Override

@@ -3,6 +3,6 @@ package minos.shrink;
 /**
  * A smaller schedule to try.
  *
- * @param what is left or removed, in a few words
+ * @param description a few words on what is kept or removed
  */
-public record Reduction(String what, RunSchedule schedule) {}
+public record Reduction(String description, RunSchedule schedule) {}

@@ -16,12 +16,12 @@ import minos.history.Op;
 import minos.shrink.ExecutedOperations.Executed;
 
 /**
- * Creates smaller schedules from that of a failed run: first only the contradiction, then more and
- * more of what surrounds it. This needs no run: what the history shows is usually enough to fail
- * again.
+ * Creates smaller schedules from a failed run: first only the contradiction, then more and more of
+ * its context. Creating them needs no runs, and the operations that the history points to are
+ * usually enough to fail again.
  */
 final class ReductionsToContradiction {
-  private static final int FEW = 10;
+  private static final int SMALL_SCHEDULE_OPS = 10;
   private static final long PAUSE_MAX_NANOS = 1_000_000_000;
 
   /**
@@ -29,40 +29,42 @@ final class ReductionsToContradiction {
    */
   private static final long LEAD_NANOS = 100_000_000;
 
-  private final RunSchedule whole;
+  private final RunSchedule fullSchedule;
   private final ExecutedOperations executed;
-  private final List<Executed> core;
-  private final long from;
-  private final long to;
+  private final List<Executed> contradiction;
+  private final long startNanos;
+  private final long endNanos;
   private final List<FaultScript.Entry> faults;
-  private final long firstSuccess;
+  private final long firstSuccessNanos;
 
   /** The keys of the contradiction. */
-  private final Set<Object> objects = new HashSet<>();
+  private final Set<Object> contradictionKeys = new HashSet<>();
 
   private ReductionsToContradiction(FailedRun<?> run) {
-    whole = run.schedule();
+    fullSchedule = run.schedule();
     executed = new ExecutedOperations(run);
-    core = executed.contradiction();
-    core.forEach(one -> objects.addAll(objects(invocation(one))));
-    to = core.stream().mapToLong(Executed::ended).max().orElse(0);
-    long begun = core.stream().mapToLong(Executed::begun).min().orElse(0);
+    contradiction = executed.contradiction();
+    contradiction.forEach(operation -> contradictionKeys.addAll(keysOf(invocation(operation))));
+    endNanos = contradiction.stream().mapToLong(Executed::endNanos).max().orElse(0);
+    long begun = contradiction.stream().mapToLong(Executed::startNanos).min().orElse(0);
     faults =
-        whole.faults().stream()
-            .filter(fault -> fault.begin() <= to && fault.end().orElse(Long.MAX_VALUE) >= begun)
-            .map(fault -> RunSchedule.endingBy(to, fault))
+        fullSchedule.faults().stream()
+            .filter(
+                fault -> fault.begin() <= endNanos && fault.end().orElse(Long.MAX_VALUE) >= begun)
+            .map(fault -> RunSchedule.endingBy(endNanos, fault))
             .toList();
-    from = Math.min(begun, faults.stream().mapToLong(FaultScript.Entry::begin).min().orElse(begun));
-    firstSuccess =
+    startNanos =
+        Math.min(begun, faults.stream().mapToLong(FaultScript.Entry::begin).min().orElse(begun));
+    firstSuccessNanos =
         executed.all().stream()
-            .filter(one -> one.operation().isOk())
-            .mapToLong(Executed::ended)
+            .filter(operation -> operation.operation().isOk())
+            .mapToLong(Executed::endNanos)
             .min()
             .orElse(0);
   }
 
   /**
-   * Returns smaller schedules than that of the run, the smallest first; none if the run has no
+   * Returns reductions of the run's schedule, the smallest first; none if the run has no
    * contradiction.
    */
   static List<Reduction> of(FailedRun<?> run) {
@@ -74,28 +76,35 @@ final class ReductionsToContradiction {
   }
 
   private List<Reduction> all() {
-    List<Reduction> cuts = new ArrayList<>();
-    RunSchedule least = cut(one -> false);
-    cuts.add(
+    List<Reduction> reductions = new ArrayList<>();
+    RunSchedule minimal = contradictionPlus(operation -> false);
+    reductions.add(
         new Reduction(
-            "the contradiction, with short pauses", least.withPausesUpTo(PAUSE_MAX_NANOS)));
-    cuts.add(new Reduction("the contradiction", least));
-    cuts.add(
-        new Reduction("the contradiction, with overlapping operations started together", atOnce()));
-    afterHealing().ifPresent(it -> cuts.add(new Reduction("the contradiction after healing", it)));
-    cuts.add(new Reduction("the contradiction and the next reads of its keys", observed()));
-    List<Op> near = nearest();
-    cuts.add(
+            "the contradiction, with short pauses", minimal.withPausesUpTo(PAUSE_MAX_NANOS)));
+    reductions.add(new Reduction("the contradiction", minimal));
+    reductions.add(
+        new Reduction(
+            "the contradiction, with overlapping operations started together",
+            withAlignedStarts()));
+    afterHealing()
+        .ifPresent(it -> reductions.add(new Reduction("the contradiction after healing", it)));
+    reductions.add(
+        new Reduction("the contradiction and the next reads of its keys", withNextReads()));
+    List<Op> near = precedingOps();
+    reductions.add(
         new Reduction(
             "the contradiction and the operations before it",
-            cut(one -> near.contains(invocation(one)))));
-    cuts.add(new Reduction("its keys", cut(this::isOnItsKeys)));
-    cuts.add(new Reduction("all operations during the contradiction", cut(one -> true)));
-    boolean endsInFinalReads = core.stream().anyMatch(Executed::isFinal);
-    cuts.add(
+            contradictionPlus(operation -> near.contains(invocation(operation)))));
+    reductions.add(new Reduction("its keys", contradictionPlus(this::touchesContradiction)));
+    reductions.add(
         new Reduction(
-            "the run up to the contradiction", endsInFinalReads ? whole : whole.until(to)));
-    return cuts;
+            "all operations during the contradiction", contradictionPlus(operation -> true)));
+    boolean endsInFinalReads = contradiction.stream().anyMatch(Executed::isFinal);
+    reductions.add(
+        new Reduction(
+            "the run up to the contradiction",
+            endsInFinalReads ? fullSchedule : fullSchedule.until(endNanos)));
+    return reductions;
   }
 
   /**
@@ -103,67 +112,71 @@ final class ReductionsToContradiction {
    * they succeed, since the store may recover more slowly this time.
    */
   private Optional<RunSchedule> afterHealing() {
-    long last = core.stream().mapToLong(Executed::begun).max().orElse(0);
+    long last = contradiction.stream().mapToLong(Executed::startNanos).max().orElse(0);
     OptionalLong healed =
         faults.stream()
             .flatMapToLong(fault -> fault.end().stream())
             .filter(end -> end <= last)
             .max();
-    if (healed.isEmpty() || core.stream().anyMatch(Executed::isFinal)) {
+    if (healed.isEmpty() || contradiction.stream().anyMatch(Executed::isFinal)) {
       return Optional.empty();
     }
     List<Executed> parts =
-        core.stream()
-            .map(one -> one.begun() >= healed.getAsLong() ? one.afterHealing() : one)
+        contradiction.stream()
+            .map(operation ->
+                operation.startNanos() >= healed.getAsLong() ? operation.asFinalRead() : operation)
             .toList();
     List<FaultScript.Entry> unhealed =
         faults.stream()
             .map(it -> it.end().equals(healed) ? it.during(it.begin(), OptionalLong.empty()) : it)
             .toList();
     RunSchedule cut = executed.scheduleOf(parts).withFaults(unhealed);
-    return Optional.of(early(cut).withPausesUpTo(PAUSE_MAX_NANOS));
+    return Optional.of(trimLeadTime(cut).withPausesUpTo(PAUSE_MAX_NANOS));
   }
 
   /**
-   * A schedule in which operations that overlapped begin at the same time. A race needs them to
-   * meet within milliseconds, which the recorded times alone seldom do a second time.
+   * Returns a schedule in which overlapping operations start at the same time. A race needs them to
+   * meet within milliseconds, which replaying the recorded times seldom achieves.
    */
-  private RunSchedule atOnce() {
-    Map<Long, Long> together = new HashMap<>();
+  private RunSchedule withAlignedStarts() {
+    Map<Long, Long> alignedStarts = new HashMap<>();
     long begun = 0;
     long ended = -1;
-    for (Executed one : core) {
-      begun = one.begun() <= ended ? begun : one.begun();
-      ended = Math.max(ended, one.ended());
-      together.put(one.begun(), begun);
+    for (Executed operation : contradiction) {
+      begun = operation.startNanos() <= ended ? begun : operation.startNanos();
+      ended = Math.max(ended, operation.endNanos());
+      alignedStarts.put(operation.startNanos(), begun);
     }
-    RunSchedule meeting =
-        executed.scheduleOf(core).shifted(time -> together.getOrDefault(time, time));
-    return early(meeting.withFaults(faults));
+    RunSchedule aligned =
+        executed.scheduleOf(contradiction).shifted(time -> alignedStarts.getOrDefault(time, time));
+    return trimLeadTime(aligned.withFaults(faults));
   }
 
-  private static Op invocation(Executed one) {
-    return one.operation().invocation();
+  private static Op invocation(Executed operation) {
+    return operation.operation().invocation();
   }
 
   /**
    * The last operations on the keys of the contradiction, limited so that the schedule stays small.
    */
-  private List<Op> nearest() {
+  private List<Op> precedingOps() {
     return executed.all().stream()
-        .filter(one -> !one.contradicts() && one.begun() <= to && isOnItsKeys(one))
-        .sorted(Comparator.comparingLong(Executed::begun).reversed())
-        .limit(Math.max(0, FEW - core.size()))
+        .filter(operation ->
+            !operation.contradicts()
+                && operation.startNanos() <= endNanos
+                && touchesContradiction(operation))
+        .sorted(Comparator.comparingLong(Executed::startNanos).reversed())
+        .limit(Math.max(0, SMALL_SCHEDULE_OPS - contradiction.size()))
         .map(ReductionsToContradiction::invocation)
         .toList();
   }
 
-  private boolean isOnItsKeys(Executed one) {
-    return !Collections.disjoint(objects, objects(invocation(one)));
+  private boolean touchesContradiction(Executed operation) {
+    return !Collections.disjoint(contradictionKeys, keysOf(invocation(operation)));
   }
 
   /** The key of an operation, or all keys of a transaction. */
-  private static Set<Object> objects(Op op) {
+  private static Set<Object> keysOf(Op op) {
     Object key = op.key();
     if (key != null || !(op.value() instanceof List<?> steps)) {
       return Set.of(key == null ? op.f() : key);
@@ -179,20 +192,25 @@ final class ReductionsToContradiction {
    * Adds to the contradiction, for each of its keys, the next transaction that reads it, since only
    * later reads show the order of transactions.
    */
-  private RunSchedule observed() {
-    Set<Object> unseen = new HashSet<>(objects);
+  private RunSchedule withNextReads() {
+    Set<Object> unseen = new HashSet<>(contradictionKeys);
     List<Op> readers = new ArrayList<>();
-    for (Executed one : executed.all()) {
-      boolean isLater = one.begun() >= to && one.operation().isOk() && !one.isFinal();
-      if (isLater && invocation(one).key() == null && unseen.removeAll(read(invocation(one)))) {
-        readers.add(invocation(one));
+    for (Executed operation : executed.all()) {
+      boolean isLater =
+          operation.startNanos() >= endNanos
+              && operation.operation().isOk()
+              && !operation.isFinal();
+      if (isLater
+          && invocation(operation).key() == null
+          && unseen.removeAll(keysReadBy(invocation(operation)))) {
+        readers.add(invocation(operation));
       }
     }
-    long end = readers.stream().mapToLong(Op::time).max().orElse(to);
-    return cut(one -> readers.contains(invocation(one)), end);
+    long end = readers.stream().mapToLong(Op::time).max().orElse(endNanos);
+    return contradictionPlus(operation -> readers.contains(invocation(operation)), end);
   }
 
-  private static Set<Object> read(Op transaction) {
+  private static Set<Object> keysReadBy(Op transaction) {
     Set<Object> keys = new HashSet<>();
     if (transaction.value() instanceof List<?> steps) {
       for (Object step : steps) {
@@ -204,31 +222,34 @@ final class ReductionsToContradiction {
     return keys;
   }
 
-  /** The contradiction and other operations beside it, with the faults of that time. */
-  private RunSchedule cut(Predicate<Executed> others) {
-    return cut(others, to);
+  /**
+   * Returns a schedule with the contradiction, and with the matching operations and the faults of
+   * the same period.
+   */
+  private RunSchedule contradictionPlus(Predicate<Executed> others) {
+    return contradictionPlus(others, endNanos);
   }
 
-  private RunSchedule cut(Predicate<Executed> others, long until) {
-    List<Executed> left =
+  private RunSchedule contradictionPlus(Predicate<Executed> others, long until) {
+    List<Executed> kept =
         executed.all().stream()
-            .filter(one ->
-                one.contradicts()
-                    || (!one.isFinal()
-                        && one.begun() >= from
-                        && one.begun() <= until
-                        && others.test(one)))
+            .filter(operation ->
+                operation.contradicts()
+                    || (!operation.isFinal()
+                        && operation.startNanos() >= startNanos
+                        && operation.startNanos() <= until
+                        && others.test(operation)))
             .toList();
-    RunSchedule cut = executed.scheduleOf(left).withFaults(faults);
-    return early(cut);
+    RunSchedule cut = executed.scheduleOf(kept).withFaults(faults);
+    return trimLeadTime(cut);
   }
 
   /**
    * Moves the schedule earlier, so that it begins a little later than the store first served
    * clients in the recorded run.
    */
-  private RunSchedule early(RunSchedule cut) {
-    long lead = Math.min(from, firstSuccess + firstSuccess / 2 + LEAD_NANOS);
-    return cut.movedEarlier(-1, from - lead);
+  private RunSchedule trimLeadTime(RunSchedule cut) {
+    long lead = Math.min(startNanos, firstSuccessNanos + firstSuccessNanos / 2 + LEAD_NANOS);
+    return cut.movedEarlier(-1, startNanos - lead);
   }
 }

@@ -40,10 +40,10 @@ import minos.run.Test;
  * @param firstNode number in the name of the first node
  * @param clients number of clients
  * @param seed random seed for everything else
- * @param mishaps messages that are lost, duplicated or late, if Minos simulates the network and all
- *     others arrive once and in order; empty if the network is random
- * @param load how long the workload generates operations in place of {@code ops}, while the faults
- *     repeat
+ * @param messageFaults messages that are lost, duplicated or late, if Minos simulates the network
+ *     and all others arrive once and in order; empty if the network is random
+ * @param generatedLoad how long the workload generates operations in place of {@code ops}, while
+ *     the faults repeat
  */
 public record RunSchedule(
     List<Op> ops,
@@ -53,19 +53,19 @@ public record RunSchedule(
     int firstNode,
     int clients,
     long seed,
-    Optional<List<Mishap>> mishaps,
-    Optional<Duration> load) {
+    Optional<List<Mishap>> messageFaults,
+    Optional<Duration> generatedLoad) {
   /** Time for pending operations to end, after everything else. */
-  private static final long REST_NANOS = 5_000_000_000L;
+  private static final long DRAIN_NANOS = 5_000_000_000L;
 
   /**
    * Compares the numbers of operations first, then those of faults, lost messages, nodes and
    * clients.
    */
   static final Comparator<RunSchedule> BY_SIZE =
-      Comparator.comparingInt(RunSchedule::operations)
+      Comparator.comparingInt(RunSchedule::operationCount)
           .thenComparingInt(schedule -> schedule.faults().size())
-          .thenComparingInt(schedule -> schedule.mishaps().map(List::size).orElse(0))
+          .thenComparingInt(schedule -> schedule.messageFaults().map(List::size).orElse(0))
           .thenComparingInt(RunSchedule::nodes)
           .thenComparingInt(schedule -> schedule.activeClients().size());
 
@@ -73,7 +73,7 @@ public record RunSchedule(
    * The faults that are removed when a schedule lists single lost, duplicated or late messages
    * instead.
    */
-  private static final Set<FaultType> REPLACED =
+  private static final Set<FaultType> RANDOM_MESSAGE_FAULTS =
       Set.of(
           BuiltInFaultType.PACKETS_LOSS,
           BuiltInFaultType.PACKETS_DUPLICATE,
@@ -83,26 +83,28 @@ public record RunSchedule(
     ops = List.copyOf(ops);
     finalReads = List.copyOf(finalReads);
     faults = List.copyOf(faults);
-    mishaps = mishaps.map(List::copyOf);
+    messageFaults = messageFaults.map(List::copyOf);
   }
 
   /**
-   * The schedule of a recorded run.
+   * Returns the schedule of a recorded run.
    *
-   * @param faults with the targets that were chosen; each ends when its healing was requested in
+   * @param faults the faults with their chosen targets; each ends when its healing was requested in
    *     the history
-   * @param asking whether final reads are retried until they succeed, as in the run; otherwise each
-   *     attempt becomes an ordinary operation
+   * @param retriesFinalReads whether final reads are retried until they succeed, as in the run;
+   *     otherwise each attempt becomes an ordinary operation
    */
   public static RunSchedule of(
-      Test test, History history, List<FaultScript.Entry> faults, boolean asking) {
-    OpScript script = test.clients().ops().orElseGet(() -> scriptOf(test, history, asking));
+      Test test, History history, List<FaultScript.Entry> faults, boolean retriesFinalReads) {
+    OpScript script =
+        test.clients().ops().orElseGet(() -> scriptOf(test, history, retriesFinalReads));
     return new RunSchedule(
         script.load(),
         script.finals(),
         faults.stream()
             .map(fault ->
-                healedAsAsked(test.isSimulated() ? fault : withLeader(fault, history), history))
+                endingAtHealRequest(
+                    test.isSimulated() ? fault : withLeader(fault, history), history))
             .toList(),
         test.deployment().nodes(),
         test.deployment().firstNode(),
@@ -112,23 +114,27 @@ public record RunSchedule(
         Optional.empty());
   }
 
-  private static OpScript scriptOf(Test test, History history, boolean asking) {
+  private static OpScript scriptOf(Test test, History history, boolean retriesFinalReads) {
     List<Op> begun = invocations(history, test.clients().concurrency());
-    long end = asking ? test.time().toNanos() : Long.MAX_VALUE;
+    long end = retriesFinalReads ? test.time().toNanos() : Long.MAX_VALUE;
     return new OpScript(
         begun.stream().filter(op -> op.time() < end).toList(),
-        begun.stream().filter(op -> op.time() >= end).map(op -> at(op, 0, 0)).distinct().toList());
+        begun.stream()
+            .filter(op -> op.time() >= end)
+            .map(op -> reschedule(op, 0, 0))
+            .distinct()
+            .toList());
   }
 
   /** The invocations of a history, each with the number of its client. */
   static List<Op> invocations(History history, int clients) {
     return history.ops().stream()
         .filter(op -> !op.isByNemesis() && op.type() == Op.Type.INVOKE)
-        .map(op -> at(op, op.time(), op.process() % clients))
+        .map(op -> reschedule(op, op.time(), op.process() % clients))
         .toList();
   }
 
-  /** Adds the node that had last been named as the leader when the fault began. */
+  /** Annotates a fault with the last leader that was reported before it began. */
   private static FaultScript.Entry withLeader(FaultScript.Entry fault, History history) {
     Optional<String> leader = fault.leader();
     for (Op op : history.ops()) {
@@ -144,44 +150,50 @@ public record RunSchedule(
   }
 
   /**
-   * Ends a fault when its healing began, because healing takes time. In real time the history has
-   * the end of the healing a little later than the fault.
+   * Ends a fault when its healing began, because healing takes time. In real time, the history
+   * records the end of the healing slightly after the fault's own end time.
    */
-  private static FaultScript.Entry healedAsAsked(FaultScript.Entry fault, History history) {
-    String healing = fault.fault().family().healing();
+  private static FaultScript.Entry endingAtHealRequest(FaultScript.Entry fault, History history) {
+    String healing = fault.fault().family().healOperation();
     List<Op> healings =
         history.ops().stream().filter(op -> op.isByNemesis() && op.f().equals(healing)).toList();
     for (int end = 1; end < healings.size() && fault.end().isPresent(); end += 2) {
       if (healings.get(end).time() >= fault.end().getAsLong()) {
-        long asked = Math.max(fault.begin(), healings.get(end - 1).time());
-        return fault.during(fault.begin(), OptionalLong.of(asked));
+        long requestNanos = Math.max(fault.begin(), healings.get(end - 1).time());
+        return fault.during(fault.begin(), OptionalLong.of(requestNanos));
       }
     }
     return fault;
   }
 
   /** Creates a test that executes this schedule, with all other settings from the given test. */
-  public Test toTest(Test pattern) {
-    ClientPlan asked = pattern.clients();
+  public Test toTest(Test baseTest) {
+    ClientPlan baseClients = baseTest.clients();
     ClientPlan generating =
-        new ClientPlan(asked.workload(), clients, asked.rate(), asked.keys())
-            .promising(asked.isolation())
-            .with(asked.settings());
-    Optional<Latency> before = pattern.deployment().latency();
-    return pattern
+        new ClientPlan(baseClients.workload(), clients, baseClients.rate(), baseClients.keys())
+            .withIsolation(baseClients.isolation())
+            .with(baseClients.settings());
+    Optional<Latency> baseLatency = baseTest.deployment().latency();
+    return baseTest
         .with(
-            pattern
+            baseTest
                 .deployment()
                 .withNodes(nodes)
-                .apart(mishaps.map(each -> Latency.quiet(before, each)).or(() -> before)))
-        .with(load.isPresent() ? generating : generating.doing(new OpScript(ops, finalReads)))
-        .with(pattern.faults().scripted(script(load.isPresent())))
-        .withTime(load.orElse(Duration.ofMillis((end() + REST_NANOS) / 1_000_000)))
+                .apart(
+                    messageFaults
+                        .map(each -> Latency.quiet(baseLatency, each))
+                        .or(() -> baseLatency)))
+        .with(
+            generatedLoad.isPresent()
+                ? generating
+                : generating.withOps(new OpScript(ops, finalReads)))
+        .with(baseTest.faults().withScript(script(generatedLoad.isPresent())))
+        .withTime(generatedLoad.orElse(Duration.ofMillis((end() + DRAIN_NANOS) / 1_000_000)))
         .withSeed(seed)
         .with(PartSeeds.NONE);
   }
 
-  /** Its faults; empty if there are none. */
+  /** Returns the faults as a script; empty if there are none. */
   public Optional<FaultScript> script(boolean repeats) {
     return faults.isEmpty()
         ? Optional.empty()
@@ -192,16 +204,24 @@ public record RunSchedule(
                 repeats));
   }
 
-  /** A copy whose operations the workload generates for this time. */
-  RunSchedule generating(Duration time) {
+  /** Returns a copy in which the workload generates the operations, for the given duration. */
+  RunSchedule withGeneratedLoad(Duration time) {
     return new RunSchedule(
-        List.of(), List.of(), faults, nodes, firstNode, clients, seed, mishaps, Optional.of(time));
+        List.of(),
+        List.of(),
+        faults,
+        nodes,
+        firstNode,
+        clients,
+        seed,
+        messageFaults,
+        Optional.of(time));
   }
 
   /** A copy with these operations in place of those that the workload generates. */
-  RunSchedule replaying(List<Op> fixed) {
+  RunSchedule withFixedOps(List<Op> fixed) {
     return new RunSchedule(
-        fixed, List.of(), faults, nodes, firstNode, clients, seed, mishaps, Optional.empty());
+        fixed, List.of(), faults, nodes, firstNode, clients, seed, messageFaults, Optional.empty());
   }
 
   /** The names of all nodes. */
@@ -210,16 +230,16 @@ public record RunSchedule(
   }
 
   /** The number of client operations, including final reads. */
-  public int operations() {
+  public int operationCount() {
     return ops.size() + finalReads.size();
   }
 
   /** The time of the last event, in nanoseconds since the run began. */
   public long end() {
-    return moments().max().orElse(0);
+    return eventTimes().max().orElse(0);
   }
 
-  private LongStream moments() {
+  private LongStream eventTimes() {
     return LongStream.concat(
         ops.stream().mapToLong(Op::time),
         faults.stream()
@@ -227,8 +247,8 @@ public record RunSchedule(
                 fault -> LongStream.concat(LongStream.of(fault.begin()), fault.end().stream())));
   }
 
-  List<Long> sortedMoments() {
-    return moments().distinct().sorted().boxed().toList();
+  List<Long> sortedEventTimes() {
+    return eventTimes().distinct().sorted().boxed().toList();
   }
 
   List<Object> keys() {
@@ -238,48 +258,68 @@ public record RunSchedule(
         .toList();
   }
 
-  RunSchedule withOps(List<Op> left) {
+  RunSchedule withOps(List<Op> remaining) {
     return new RunSchedule(
-        left, finalReads, faults, nodes, firstNode, clients, seed, mishaps, load);
+        remaining,
+        finalReads,
+        faults,
+        nodes,
+        firstNode,
+        clients,
+        seed,
+        messageFaults,
+        generatedLoad);
   }
 
   /**
-   * Whether a run of this can tell a finding from others: without a final read of its key, a stale
-   * read looks like a lost write.
+   * Whether a run of this schedule can distinguish the finding from others: without a final read of
+   * its key, a stale read looks like a lost write.
    */
-  public boolean canShow(Finding finding) {
-    return load.isPresent()
+  public boolean canDistinguish(Finding finding) {
+    return generatedLoad.isPresent()
         || Symptoms.readOfLostWrite(finding)
             .map(read -> finalReads.stream().anyMatch(op -> Objects.equals(op.key(), read.key())))
             .orElse(true);
   }
 
-  RunSchedule withFinalReads(List<Op> left) {
-    return new RunSchedule(ops, left, faults, nodes, firstNode, clients, seed, mishaps, load);
+  RunSchedule withFinalReads(List<Op> remaining) {
+    return new RunSchedule(
+        ops, remaining, faults, nodes, firstNode, clients, seed, messageFaults, generatedLoad);
   }
 
-  RunSchedule withFaults(List<FaultScript.Entry> left) {
-    return new RunSchedule(ops, finalReads, left, nodes, firstNode, clients, seed, mishaps, load);
+  RunSchedule withFaults(List<FaultScript.Entry> remaining) {
+    return new RunSchedule(
+        ops, finalReads, remaining, nodes, firstNode, clients, seed, messageFaults, generatedLoad);
   }
 
   RunSchedule withSeed(long other) {
     return new RunSchedule(
-        ops, finalReads, faults, nodes, firstNode, clients, other, mishaps, load);
+        ops, finalReads, faults, nodes, firstNode, clients, other, messageFaults, generatedLoad);
   }
 
-  RunSchedule withMishaps(List<Mishap> left) {
+  RunSchedule withMessageFaults(List<Mishap> remaining) {
     return new RunSchedule(
-        ops, finalReads, faults, nodes, firstNode, clients, seed, Optional.of(left), load);
+        ops,
+        finalReads,
+        faults,
+        nodes,
+        firstNode,
+        clients,
+        seed,
+        Optional.of(remaining),
+        generatedLoad);
   }
 
   /**
-   * A copy in which the network delivers every message once and in order, except for these. Faults
-   * that lose, duplicate or reorder messages are removed.
+   * Returns a copy in which the network delivers every message once and in order, with the given
+   * exceptions. Faults that lose, duplicate or reorder messages are removed.
    */
-  RunSchedule withReliableNetwork(List<Mishap> but) {
+  RunSchedule withReliableNetwork(List<Mishap> exceptions) {
     return withFaults(
-            faults.stream().filter(entry -> !REPLACED.contains(entry.fault().type())).toList())
-        .withMishaps(but);
+            faults.stream()
+                .filter(entry -> !RANDOM_MESSAGE_FAULTS.contains(entry.fault().type()))
+                .toList())
+        .withMessageFaults(exceptions);
   }
 
   /**
@@ -293,16 +333,25 @@ public record RunSchedule(
   }
 
   RunSchedule withClients(int number) {
-    return new RunSchedule(ops, finalReads, faults, nodes, firstNode, number, seed, mishaps, load);
+    return new RunSchedule(
+        ops, finalReads, faults, nodes, firstNode, number, seed, messageFaults, generatedLoad);
   }
 
-  RunSchedule withNodes(int left, List<FaultScript.Entry> faultsLeft) {
+  RunSchedule withNodes(int remaining, List<FaultScript.Entry> faultsLeft) {
     return new RunSchedule(
-        ops, finalReads, faultsLeft, left, firstNode, clients, seed, mishaps, load);
+        ops,
+        finalReads,
+        faultsLeft,
+        remaining,
+        firstNode,
+        clients,
+        seed,
+        messageFaults,
+        generatedLoad);
   }
 
   /** A copy with only the operations on one object. */
-  RunSchedule ofKey(Object key) {
+  RunSchedule restrictedToKey(Object key) {
     return withOps(ops.stream().filter(op -> key.equals(op.key())).toList())
         .withFinalReads(finalReads.stream().filter(op -> key.equals(op.key())).toList());
   }
@@ -327,40 +376,44 @@ public record RunSchedule(
         : fault.during(fault.begin(), OptionalLong.empty());
   }
 
-  /** Leaves out what had not begun when a run was stopped at a violation. */
-  public RunSchedule executed(History history) {
+  /** Drops the operations and faults that had not begun when a run was stopped at a violation. */
+  public RunSchedule executedPrefix(History history) {
     long last = invocations(history, clients).stream().mapToLong(Op::time).max().orElse(0);
-    return finalReads.isEmpty() && load.isEmpty() ? until(last) : this;
+    return finalReads.isEmpty() && generatedLoad.isEmpty() ? until(last) : this;
   }
 
   /** A copy in which everything after a moment happens earlier. */
-  RunSchedule movedEarlier(long after, long earlier) {
-    return shifted(time -> time > after ? time - earlier : time);
+  RunSchedule movedEarlier(long after, long shiftNanos) {
+    return shifted(time -> time > after ? time - shiftNanos : time);
   }
 
-  /** Shortens all longer pauses to this, except for the time before the first event. */
+  /** Caps all pauses at the given length, except for the time before the first event. */
   RunSchedule withPausesUpTo(long nanos) {
-    NavigableMap<Long, Long> earlier = new TreeMap<>();
+    NavigableMap<Long, Long> shiftByTime = new TreeMap<>();
     long removed = 0;
-    long before = sortedMoments().stream().findFirst().orElse(0L);
-    for (long moment : sortedMoments()) {
+    long before = sortedEventTimes().stream().findFirst().orElse(0L);
+    for (long moment : sortedEventTimes()) {
       removed += Math.max(0, moment - before - nanos);
-      earlier.put(moment, removed);
+      shiftByTime.put(moment, removed);
       before = moment;
     }
-    return shifted(time -> time - Objects.requireNonNull(earlier.get(time)));
+    return shifted(time -> time - Objects.requireNonNull(shiftByTime.get(time)));
   }
 
   RunSchedule shifted(LongUnaryOperator time) {
     return withOps(
-            ops.stream().map(op -> at(op, time.applyAsLong(op.time()), op.process())).toList())
+            ops.stream()
+                .map(op -> reschedule(op, time.applyAsLong(op.time()), op.process()))
+                .toList())
         .withFaults(faults.stream().map(fault -> fault.shifted(time)).toList());
   }
 
   /** A copy in which one client also performs the operations of another; removes idle clients. */
-  RunSchedule mergingClients(int place, int other) {
+  RunSchedule mergingClients(int client, int other) {
     return renumbered(
-        ops.stream().map(op -> op.process() == other ? at(op, op.time(), place) : op).toList());
+        ops.stream()
+            .map(op -> op.process() == other ? reschedule(op, op.time(), client) : op)
+            .toList());
   }
 
   /** A copy without clients that have no operations. */
@@ -370,7 +423,10 @@ public record RunSchedule(
 
   private RunSchedule renumbered(List<Op> moved) {
     List<Integer> used = activeClients(moved);
-    return withOps(moved.stream().map(op -> at(op, op.time(), used.indexOf(op.process()))).toList())
+    return withOps(
+            moved.stream()
+                .map(op -> reschedule(op, op.time(), used.indexOf(op.process())))
+                .toList())
         .withClients(Math.max(1, used.size()));
   }
 
@@ -384,7 +440,7 @@ public record RunSchedule(
   }
 
   /** The same invocation at another time, by another client. */
-  static Op at(Op op, long time, int place) {
-    return new Op(0, time, place, Op.Type.INVOKE, op.f(), op.key(), op.value(), op.extra());
+  static Op reschedule(Op op, long time, int client) {
+    return new Op(0, time, client, Op.Type.INVOKE, op.f(), op.key(), op.value(), op.extra());
   }
 }

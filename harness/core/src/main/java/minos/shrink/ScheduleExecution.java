@@ -3,19 +3,19 @@ package minos.shrink;
 /** One run of the user's programs with a schedule. */
 public interface ScheduleExecution<R> {
 
-  /** How it ended. */
+  /** How a run ended. */
   sealed interface Ending<R> {
-    /** It failed in the way that is looked for. */
+    /** The run reproduced the failure. */
     record Failed<R>(FailedRun<R> run) implements Ending<R> {}
 
     /** The run showed no failure, or a different one. */
     record Passed<R>() implements Ending<R> {}
 
-    /** It was cut off, or its cluster did not start. */
-    record Aborted<R>(String why, boolean cutOff) implements Ending<R> {}
+    /** The run was cut off, or its cluster did not start. */
+    record Aborted<R>(String reason, boolean cutOff) implements Ending<R> {}
   }
 
-  /** Starts the cluster, and returns when it is removed. */
+  /** Starts the cluster, performs the run, and returns once the cluster is removed. */
   Ending<R> execute();
 
   /** Ends the run at once. Thread-safe. */

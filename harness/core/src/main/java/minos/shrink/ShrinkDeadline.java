@@ -9,7 +9,7 @@ public final class ShrinkDeadline {
   private final long budgetNanos;
   private volatile long end;
 
-  /** Begins now. */
+  /** Starts the time budget now. */
   public ShrinkDeadline(RealTime clock, Duration budget) {
     this.clock = clock;
     this.budgetNanos = budget.toNanos();
@@ -20,17 +20,17 @@ public final class ShrinkDeadline {
     return budgetNanos;
   }
 
-  /** Negative after the end. */
-  public long leftNanos() {
+  /** The remaining time; negative after the deadline. */
+  public long remainingNanos() {
     return end - clock.nanos();
   }
 
   public boolean isOver() {
-    return leftNanos() <= 0;
+    return remainingNanos() <= 0;
   }
 
   /** Moves the deadline to the present moment. Thread-safe. */
-  public void bringForward() {
+  public void expireNow() {
     end = clock.nanos();
   }
 }

@@ -19,13 +19,13 @@ import minos.fault.schedule.FaultScript;
  * simulation candidates are tried with several seeds: one at first, more when nothing else helps.
  */
 public final class Shrinker {
-  private static final int MORE_SEEDS = 4;
+  private static final int SEEDS_GROWTH_FACTOR = 4;
 
   /** The number of seeds that are worth trying for a candidate. */
   private static final int SEEDS_MAX = 64;
 
-  /** A candidate that removes much is worth more tries. */
-  private static final int SEEDS_OF_MUCH = 6;
+  /** A large reduction is worth more tries. */
+  private static final int LARGE_REDUCTION_SEEDS = 6;
 
   /** Shorter pauses stay, because shortening them does not help the reader. */
   private static final long GAP_MIN_NANOS = 50_000_000;
@@ -33,11 +33,11 @@ public final class Shrinker {
   private static final long REAL_GAP_MIN_NANOS = 1_000_000_000;
   private static final int NODES_MIN = 1;
 
-  /** How many candidates of a step with small gains are worth a real run. */
-  private static final int COSTLY_MAX = 3;
+  /** The maximum number of candidates that a low-gain step tries with real runs. */
+  private static final int REAL_CANDIDATES_MAX = 3;
 
   private final Trials trials;
-  private final boolean tellsWhoLeads;
+  private final boolean reportsLeader;
   private final boolean fixedNodes;
   private final Listener progress;
   private RunSchedule current;
@@ -48,33 +48,37 @@ public final class Shrinker {
   /** Called after each successful reduction. */
   public interface Listener {
     /**
-     * @param what kind of reduction it was
-     * @param trials number of runs so far
+     * Reports a reduction.
+     *
+     * @param description the kind of reduction
+     * @param trials the number of runs so far
      */
-    void smaller(String what, RunSchedule before, RunSchedule after, long trials);
+    void onReduction(String description, RunSchedule before, RunSchedule after, long trials);
   }
 
   /**
+   * Creates a shrinker.
+   *
    * @param failing the schedule to shrink
-   * @param tellsWhoLeads whether the system reports its leader, so that faults can target it
+   * @param reportsLeader whether the system reports its leader, so that faults can target it
    * @param fixedNodes whether the number of nodes cannot change
    */
   public Shrinker(
       RunSchedule failing,
       Trials trials,
-      boolean tellsWhoLeads,
+      boolean reportsLeader,
       boolean fixedNodes,
       Listener progress) {
     this.current = failing;
     this.trials = trials;
-    this.tellsWhoLeads = tellsWhoLeads;
+    this.reportsLeader = reportsLeader;
     this.fixedNodes = fixedNodes;
     this.progress = progress;
   }
 
   /**
-   * Tries no pause in place of a kill. A suite needs that: a known bug that pauses show would make
-   * such a run fail, and so take the blame for a new one.
+   * Disables replacing kills with pauses. Suites need this: a known bug that pauses trigger would
+   * make such a run fail, and the new bug would be mistaken for the known one.
    */
   public Shrinker withoutNewPauses() {
     triesPauses = false;
@@ -86,31 +90,37 @@ public final class Shrinker {
     if (!trials.areCheap() && !hasMinimalGroups) {
       reduceFaultGroups();
     }
-    for (; seeds <= (trials.areCheap() ? SEEDS_MAX : 1); seeds *= MORE_SEEDS) {
+    for (; seeds <= (trials.areCheap() ? SEEDS_MAX : 1); seeds *= SEEDS_GROWTH_FACTOR) {
       RunSchedule before;
       do {
         before = current;
-        round();
+        runPasses();
       } while (!current.equals(before) && !trials.isOver());
     }
     return current;
   }
 
-  /** Whether there was time to see that it does not fail with fewer or weaker groups of faults. */
+  /**
+   * Whether there was time to confirm that the schedule does not fail with fewer or weaker fault
+   * groups.
+   */
   public boolean hasMinimalGroups() {
     return hasMinimalGroups || current.faults().isEmpty();
   }
 
-  /** Comes first where runs are costly, since these groups say what kind of bug it is. */
+  /**
+   * Minimizes the fault groups. This comes first if runs are costly, since the groups identify the
+   * kind of bug.
+   */
   public void reduceFaultGroups() {
     // A whole real run is too long to be repeated with every small change.
     boolean hasFailed = false;
     while (!hasFailed && !trials.isOver()) {
-      hasFailed = firstOf(trials.likelyCauses(), seeds).isPresent();
+      hasFailed = tryReductions(trials.likelyCauses(), seeds).isPresent();
     }
     boolean isSmaller = true;
     while (isSmaller) {
-      isSmaller = firstOf(WeakerFaults.ofGroups(current), seeds).isPresent();
+      isSmaller = tryReductions(WeakerFaults.groupReductions(current), seeds).isPresent();
     }
     hasMinimalGroups = !trials.isOver();
   }
@@ -120,71 +130,82 @@ public final class Shrinker {
     return trials.count();
   }
 
-  private void round() {
+  private void runPasses() {
     if (trials.areCheap()) {
-      end();
-      objects();
+      truncateEnd();
+      reduceToOneKey();
       reduce("final reads", current.finalReads(), RunSchedule::withFinalReads);
     }
-    if (current.load().isEmpty()) {
+    if (current.generatedLoad().isEmpty()) {
       reduce("faults", current.faults(), RunSchedule::withFaults);
     } else {
-      faultsOfScenario();
+      reduceScenarioFaults();
     }
-    firstOf(WeakerFaults.of(current, triesPauses), seeds);
-    firstOf(trials.likelyCauses(), seeds);
-    if (tellsWhoLeads) {
-      roles();
+    tryReductions(WeakerFaults.of(current, triesPauses), seeds);
+    tryReductions(trials.likelyCauses(), seeds);
+    if (reportsLeader) {
+      retargetAtLeader();
     }
-    current.mishaps().ifPresent(lost -> reduce("messages", lost, RunSchedule::withMishaps));
-    operations();
-    repeat("nodes", this::withFewerNodes);
-    if (current.load().isEmpty() && current.activeClients().size() < current.clients()) {
-      first("clients", List.of(current.withoutIdleClients()));
+    current
+        .messageFaults()
+        .ifPresent(lost -> reduce("messages", lost, RunSchedule::withMessageFaults));
+    reduceOperations();
+    reduceRepeatedly("nodes", this::withFewerNodes);
+    if (current.generatedLoad().isEmpty() && current.activeClients().size() < current.clients()) {
+      trySchedules("clients", List.of(current.withoutIdleClients()));
     }
-    repeat("clients", Shrinker::withFewerClients);
-    repeat("pauses", this::withShorterPauses);
+    reduceRepeatedly("clients", Shrinker::withFewerClients);
+    reduceRepeatedly("pauses", this::withShorterPauses);
   }
 
   /** Removes as many elements of one of the schedule's lists as possible. */
   private <T> void reduce(
-      String what, List<T> all, BiFunction<RunSchedule, List<T>, RunSchedule> with) {
+      String description, List<T> all, BiFunction<RunSchedule, List<T>, RunSchedule> replaceList) {
     DeltaDebugging.reduce(
-        all, parts -> first(what, parts.stream().map(part -> with.apply(current, part)).toList()));
+        all,
+        parts ->
+            trySchedules(
+                description,
+                parts.stream().map(part -> replaceList.apply(current, part)).toList()));
   }
 
   /**
-   * A scenario fails much sooner than it passes, so small removals do not wait for the large ones,
-   * but run beside them.
+   * A failing scenario ends much sooner than a passing one, so small removals run concurrently with
+   * large ones instead of after them.
    */
-  private void faultsOfScenario() {
+  private void reduceScenarioFaults() {
     boolean isSmaller = true;
     while (isSmaller && !current.faults().isEmpty()) {
       List<FaultScript.Entry> all = current.faults();
       List<RunSchedule> fewer =
           IntStream.of(2, 4, all.size())
-              .mapToObj(parts -> DeltaDebugging.without(all, Math.min(parts, all.size())))
+              .mapToObj(parts -> DeltaDebugging.complements(all, Math.min(parts, all.size())))
               .flatMap(List::stream)
               .distinct()
               .map(current::withFaults)
               .toList();
-      isSmaller = first("faults", fewer).isPresent();
+      isSmaller = trySchedules("faults", fewer).isPresent();
     }
   }
 
-  /** Takes small steps for as long as one of them fails. */
-  private void repeat(String what, Function<RunSchedule, Stream<RunSchedule>> steps) {
-    long most = trials.areCheap() ? Long.MAX_VALUE : COSTLY_MAX;
+  /** Applies small reductions for as long as one of them still fails. */
+  private void reduceRepeatedly(
+      String description, Function<RunSchedule, Stream<RunSchedule>> steps) {
+    long candidatesMax = trials.areCheap() ? Long.MAX_VALUE : REAL_CANDIDATES_MAX;
     boolean isSmaller = true;
     while (isSmaller) {
-      isSmaller = first(what, steps.apply(current).limit(most).toList()).isPresent();
+      isSmaller =
+          trySchedules(description, steps.apply(current).limit(candidatesMax).toList()).isPresent();
     }
   }
 
-  private void objects() {
+  private void reduceToOneKey() {
     List<Object> keys = current.keys();
     if (keys.size() > 1) {
-      first("objects", keys.stream().map(current::ofKey).toList(), Math.max(seeds, SEEDS_OF_MUCH));
+      trySchedules(
+          "objects",
+          keys.stream().map(current::restrictedToKey).toList(),
+          Math.max(seeds, LARGE_REDUCTION_SEEDS));
     }
   }
 
@@ -192,40 +213,40 @@ public final class Shrinker {
    * Targets the leader instead of a named node, which tells the reader more and does not depend on
    * who wins an election.
    */
-  private void roles() {
+  private void retargetAtLeader() {
     for (int number = 0; number < current.faults().size(); number++) {
       FaultScript.Entry entry = current.faults().get(number);
-      Optional<Fault> ofLeader = entry.fault().type().variant("leader");
+      Optional<Fault> leaderVariant = entry.fault().type().variant("leader");
       if (entry.fault() instanceof Fault.Resolved
           && entry.leader().isEmpty()
-          && ofLeader.isPresent()) {
+          && leaderVariant.isPresent()) {
         List<FaultScript.Entry> changed = new ArrayList<>(current.faults());
-        changed.set(number, entry.with(ofLeader.get()));
-        first("leader targets", List.of(current.withFaults(changed)));
+        changed.set(number, entry.with(leaderVariant.get()));
+        trySchedules("leader targets", List.of(current.withFaults(changed)));
       }
     }
   }
 
-  private void operations() {
+  private void reduceOperations() {
     DeltaDebugging.reduce(
         current.ops(),
         parts -> {
-          boolean much = 4 * parts.getFirst().size() <= 3 * current.ops().size();
-          return first(
+          boolean isLargeReduction = 4 * parts.getFirst().size() <= 3 * current.ops().size();
+          return trySchedules(
               "operations",
               parts.stream().map(current::withOps).toList(),
-              much ? Math.max(seeds, SEEDS_OF_MUCH) : seeds);
+              isLargeReduction ? Math.max(seeds, LARGE_REDUCTION_SEEDS) : seeds);
         });
   }
 
   /** Finds the earliest end that still fails, by binary search. */
-  private void end() {
-    List<Long> moments = current.sortedMoments();
+  private void truncateEnd() {
+    List<Long> moments = current.sortedEventTimes();
     int fails = moments.size() - 1;
     int passes = -1;
     while (fails - passes > 1) {
       int middle = (fails + passes) >>> 1;
-      if (first("time", List.of(current.until(moments.get(middle)))).isPresent()) {
+      if (trySchedules("time", List.of(current.until(moments.get(middle)))).isPresent()) {
         fails = middle;
       } else {
         passes = middle;
@@ -235,25 +256,26 @@ public final class Shrinker {
 
   private Stream<RunSchedule> withFewerNodes(RunSchedule from) {
     List<String> names = fixedNodes || from.nodes() <= NODES_MIN ? List.of() : from.nodeNames();
-    List<List<String>> gone = new ArrayList<>();
+    List<List<String>> removals = new ArrayList<>();
     for (String one : names) {
       names.stream()
           .filter(other -> other.compareTo(one) > 0 && names.size() > NODES_MIN + 1)
-          .forEach(other -> gone.add(List.of(one, other)));
+          .forEach(other -> removals.add(List.of(one, other)));
     }
-    names.forEach(one -> gone.add(List.of(one)));
-    return (trials.areCheap() ? gone : likelyRemovals(gone))
-        .stream().map(some -> new NodeRemoval(names, some).of(from));
+    names.forEach(one -> removals.add(List.of(one)));
+    return (trials.areCheap() ? removals : likelyRemovals(removals))
+        .stream().map(some -> new NodeRemoval(names, some).applyTo(from));
   }
 
-  /** Real clusters keep an odd number of nodes, and the nodes that have led. */
+  /** For real clusters, keeps the number of nodes odd, and keeps the nodes that were leaders. */
   private List<List<String>> likelyRemovals(List<List<String>> all) {
     List<String> leaders =
         current.faults().stream().flatMap(fault -> fault.leader().stream()).toList();
     return all.reversed().stream()
+        .filter(removal ->
+            (current.nodes() - removal.size()) % 2 == 1 && Collections.disjoint(removal, leaders))
         .filter(
-            gone -> (current.nodes() - gone.size()) % 2 == 1 && Collections.disjoint(gone, leaders))
-        .filter(gone -> current.nodes() - gone.size() > 1 || current.load().isEmpty())
+            removal -> current.nodes() - removal.size() > 1 || current.generatedLoad().isEmpty())
         .toList();
   }
 
@@ -268,7 +290,7 @@ public final class Shrinker {
 
   /** Shortens pauses, the longest first, to a tenth or else to half. */
   private Stream<RunSchedule> withShorterPauses(RunSchedule from) {
-    List<Long> moments = new ArrayList<>(from.sortedMoments());
+    List<Long> moments = new ArrayList<>(from.sortedEventTimes());
     moments.addFirst(0L);
     long gapMin = trials.areCheap() ? GAP_MIN_NANOS : REAL_GAP_MIN_NANOS;
     return IntStream.range(0, moments.size() - 1)
@@ -283,23 +305,27 @@ public final class Shrinker {
     return Stream.of(from.movedEarlier(begin, gap - gap / 10), from.movedEarlier(begin, gap / 2));
   }
 
-  private OptionalInt first(String what, List<RunSchedule> candidates) {
-    return first(what, candidates, seeds);
+  private OptionalInt trySchedules(String description, List<RunSchedule> candidates) {
+    return trySchedules(description, candidates, seeds);
   }
 
-  private OptionalInt first(String what, List<RunSchedule> candidates, int seedsOfEach) {
-    return firstOf(candidates.stream().map(one -> new Reduction(what, one)).toList(), seedsOfEach);
+  private OptionalInt trySchedules(
+      String description, List<RunSchedule> candidates, int seedsPerCandidate) {
+    return tryReductions(
+        candidates.stream().map(one -> new Reduction(description, one)).toList(),
+        seedsPerCandidate);
   }
 
-  /** Continues with a candidate that fails, and returns its index. */
-  private OptionalInt firstOf(List<Reduction> candidates, int seedsOfEach) {
-    Trials.Failure failure = trials.first(candidates, seedsOfEach).orElse(null);
+  /** Makes a failing candidate the current schedule, and returns its index. */
+  private OptionalInt tryReductions(List<Reduction> candidates, int seedsPerCandidate) {
+    Trials.Failure failure = trials.findFailing(candidates, seedsPerCandidate).orElse(null);
     if (failure == null) {
       return OptionalInt.empty();
     }
     RunSchedule before = current;
     current = failure.executed();
-    progress.smaller(candidates.get(failure.candidate()).what(), before, current, trials.count());
+    progress.onReduction(
+        candidates.get(failure.candidate()).description(), before, current, trials.count());
     return OptionalInt.of(failure.candidate());
   }
 }

@@ -6,30 +6,34 @@ import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 
-/** Trials in the simulation, where a schedule that has failed once with a seed always does. */
+/**
+ * Trials in the simulation, where a schedule that fails with a seed always fails with that seed.
+ */
 public final class SimulatedTrials implements Trials {
   private final Predicate<RunSchedule> fails;
-  private final BooleanSupplier over;
+  private final BooleanSupplier isTimeUp;
   private final int threads;
   private long count;
 
   /**
+   * Creates the trials.
+   *
    * @param fails whether a schedule fails in the same way; called on several threads
-   * @param over whether time is up; the smallest schedule until then is the result
+   * @param isTimeUp whether time is up; the smallest schedule so far is then the result
    */
-  public SimulatedTrials(Predicate<RunSchedule> fails, BooleanSupplier over, int threads) {
+  public SimulatedTrials(Predicate<RunSchedule> fails, BooleanSupplier isTimeUp, int threads) {
     this.fails = fails;
-    this.over = over;
+    this.isTimeUp = isTimeUp;
     this.threads = threads;
   }
 
   /** Tries all candidates with one seed before the next seed. */
   @Override
-  public Optional<Failure> first(List<Reduction> candidates, int seeds) {
+  public Optional<Failure> findFailing(List<Reduction> candidates, int seeds) {
     List<RunSchedule> tries = new ArrayList<>();
-    for (int more = 0; more < seeds; more++) {
+    for (int seedOffset = 0; seedOffset < seeds; seedOffset++) {
       for (Reduction candidate : candidates) {
-        tries.add(candidate.schedule().withSeed(candidate.schedule().seed() + more));
+        tries.add(candidate.schedule().withSeed(candidate.schedule().seed() + seedOffset));
       }
     }
     for (int from = 0; from < tries.size() && !isOver(); from += threads) {
@@ -59,7 +63,7 @@ public final class SimulatedTrials implements Trials {
 
   @Override
   public boolean isOver() {
-    return over.getAsBoolean();
+    return isTimeUp.getAsBoolean();
   }
 
   @Override

@@ -8,21 +8,23 @@ import java.util.Optional;
  */
 public interface Trials {
   /**
-   * @param candidate its index
-   * @param executed what it has done until it failed
+   * A candidate that failed.
+   *
+   * @param candidate the candidate's index
+   * @param executed the schedule as executed up to the failure
    */
   record Failure(int candidate, RunSchedule executed) {}
 
   /**
-   * Returns a candidate that fails, an early one if several do; empty if none does.
+   * Returns a failing candidate, preferring earlier ones; empty if none fails.
    *
-   * @param seeds how many random seeds each is worth
+   * @param seeds how many random seeds to try for each candidate
    */
-  Optional<Failure> first(List<Reduction> candidates, int seeds);
+  Optional<Failure> findFailing(List<Reduction> candidates, int seeds);
 
   /**
-   * What the latest failure suggests as its cause; far smaller schedules than single steps would
-   * reach.
+   * Returns reductions to the likely causes of the latest failure. They are far smaller than single
+   * steps would reach.
    */
   List<Reduction> likelyCauses();
 

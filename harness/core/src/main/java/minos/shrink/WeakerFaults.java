@@ -19,12 +19,12 @@ import minos.fault.NodeChange;
 import minos.fault.schedule.FaultScript;
 
 /**
- * Replaces faults by ones that do less. The weakest that still shows a bug tells its kind: a write
- * that a kill loses, too, lacks more than an fsync.
+ * Replaces faults with weaker ones. The weakest fault that still triggers a bug identifies its
+ * kind: if a plain kill also loses a write, the cause is more than a missing fsync.
  */
 public final class WeakerFaults {
   /** The weakest replacement first. */
-  private static final List<Replacement> ALL =
+  private static final List<Replacement> REPLACEMENTS =
       List.of(
           new Replacement(BuiltInFaultType.POWER_LOSS, BuiltInFaultType.KILL),
           new Replacement(BuiltInFaultType.POWER_LOSS_TORN, BuiltInFaultType.KILL),
@@ -40,11 +40,11 @@ public final class WeakerFaults {
           new Replacement(BuiltInFaultType.ERROR_AT_CALL, BuiltInFaultType.CRASH_AT_CALL),
           new Replacement(BuiltInFaultType.KILL, BuiltInFaultType.PAUSE));
 
-  private static final List<FaultType> LAGGING =
+  private static final List<FaultType> LAG_FAULT_TYPES =
       List.of(BuiltInFaultType.PARTITION, BuiltInFaultType.PAUSE, BuiltInFaultType.KILL);
 
   private record Replacement(FaultType strong, FaultType weak) {
-    FaultScript.Entry in(FaultScript.Entry entry) {
+    FaultScript.Entry applyTo(FaultScript.Entry entry) {
       if (!entry.fault().type().equals(strong)
           || !(entry.fault() instanceof Fault.Resolved(Fault fault, FaultValue value))
           || value.nodes().isEmpty()) {
@@ -76,16 +76,17 @@ public final class WeakerFaults {
   /** Replaces each fault that kills a server and does more, such as a power loss, by a kill. */
   public static List<FaultScript.Entry> withKills(List<FaultScript.Entry> faults) {
     List<FaultScript.Entry> weaker = new ArrayList<>(faults);
-    ALL.stream()
+    REPLACEMENTS.stream()
         .filter(it -> it.weak() == BuiltInFaultType.KILL)
-        .forEach(it -> weaker.replaceAll(it::in));
+        .forEach(it -> weaker.replaceAll(it::applyTo));
     return weaker;
   }
 
   /**
-   * The schedule with fewer or weaker {@linkplain FaultGroups groups of faults}, the fewest first.
+   * Returns variants of the schedule with fewer or weaker {@linkplain FaultGroups groups of
+   * faults}, the fewest groups first.
    */
-  static List<Reduction> ofGroups(RunSchedule schedule) {
+  static List<Reduction> groupReductions(RunSchedule schedule) {
     List<FaultScript.Entry> all = schedule.faults();
     List<String> groups = groups(all);
     Map<List<FaultScript.Entry>, String> smaller = new LinkedHashMap<>();
@@ -100,16 +101,16 @@ public final class WeakerFaults {
   }
 
   /**
-   * If a scenario only lets nodes fall behind, the same with each way to do that which it does not
-   * imply, by its group. A node that answers from its old state does so after a partition, a pause
-   * and a kill alike.
+   * If a scenario only makes nodes lag, returns a variant for each other cause of lag that it does
+   * not already imply, labelled with the fault group. A node that answers from stale state does so
+   * after a partition, a pause and a kill alike.
    */
   static List<Reduction> otherWaysToLag(RunSchedule schedule) {
     List<FaultType> others =
-        LAGGING.stream()
+        LAG_FAULT_TYPES.stream()
             .filter(type -> !groups(schedule.faults()).equals(List.of(FaultGroups.of(type))))
             .toList();
-    if (schedule.nodes() == 1 || others.equals(LAGGING)) {
+    if (schedule.nodes() == 1 || others.equals(LAG_FAULT_TYPES)) {
       return List.of();
     }
     FaultScript.Entry longest =
@@ -136,11 +137,12 @@ public final class WeakerFaults {
     return faults.stream().filter(it -> group.test(FaultGroups.of(it.fault().type()))).toList();
   }
 
-  /** The schedule once for each replacement that changes it. */
+  /** Returns a variant of the schedule for each replacement that changes it. */
   static List<Reduction> of(RunSchedule schedule, boolean triesPauses) {
     List<Reduction> weaker = new ArrayList<>();
-    for (Replacement replacement : ALL) {
-      List<FaultScript.Entry> faults = schedule.faults().stream().map(replacement::in).toList();
+    for (Replacement replacement : REPLACEMENTS) {
+      List<FaultScript.Entry> faults =
+          schedule.faults().stream().map(replacement::applyTo).toList();
       if (!faults.equals(schedule.faults())
           && (triesPauses || replacement.weak() != BuiltInFaultType.PAUSE)) {
         weaker.add(

@@ -23,7 +23,8 @@ public sealed interface Attempt<T> {
   }
 
   /**
-   * Returns the value, or throws the exception; wrapped, unless it is unchecked or of this kind.
+   * Returns the value, or throws the exception. A checked exception is wrapped unless it is of the
+   * expected class.
    */
   default <E extends Exception> T orThrow(Class<E> expected) throws E {
     return switch (this) {

@@ -4,8 +4,8 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 
 /**
- * Threads for work that waits for a socket many times a second. Waking a virtual thread takes three
- * threads of the system in turn, and twice the processor time.
+ * Platform threads for work that blocks on a socket many times a second. Waking a virtual thread
+ * involves three OS threads in turn, and takes twice the CPU time.
  */
 public final class BlockingWork {
   private static final ExecutorService THREADS =

@@ -82,7 +82,8 @@ public final class Durations {
   }
 
   private static String threeDigits(long nanos, long unit) {
-    // No BigDecimal and no locale: to set up either takes up to a tenth of a short command.
+    // No BigDecimal and no locale: initializing either takes up to a tenth of a short command's run
+    // time.
     int decimals = nanos >= 100 * unit ? 0 : nanos >= 10 * unit ? 1 : 2;
     return String.format((Locale) null, "%." + decimals + "f", (double) nanos / unit);
   }

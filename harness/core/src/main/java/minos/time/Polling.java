@@ -24,9 +24,9 @@ public final class Polling {
    * @throws E if the condition throws it
    * @throws IllegalStateException if the thread is interrupted; the interrupt flag stays set
    */
-  public static <E extends Exception> boolean until(Duration limit, Condition<E> question)
+  public static <E extends Exception> boolean until(Duration limit, Condition<E> condition)
       throws E {
-    return until(limit, question, PAUSE_MAX_MILLIS);
+    return until(limit, condition, PAUSE_MAX_MILLIS);
   }
 
   /**
@@ -34,16 +34,16 @@ public final class Polling {
    * for conditions that send a request, since many requests fill the log of a server that starts
    * slowly.
    */
-  public static <E extends Exception> boolean untilAnswered(Duration limit, Condition<E> question)
+  public static <E extends Exception> boolean untilAnswered(Duration limit, Condition<E> condition)
       throws E {
-    return until(limit, question, REQUEST_PAUSE_MAX_MILLIS);
+    return until(limit, condition, REQUEST_PAUSE_MAX_MILLIS);
   }
 
   private static <E extends Exception> boolean until(
-      Duration limit, Condition<E> question, long pauseMaxMillis) throws E {
+      Duration limit, Condition<E> condition, long pauseMaxMillis) throws E {
     long end = System.nanoTime() + limit.toNanos();
     long pauseMillis = PAUSE_MIN_MILLIS;
-    while (!question.holds()) {
+    while (!condition.holds()) {
       if (System.nanoTime() - end >= 0) {
         return false;
       }

@@ -11,10 +11,10 @@ import org.jspecify.annotations.Nullable;
 public final class RealTime implements Time {
   private final long epoch = System.nanoTime();
   private final ReentrantLock lock = new ReentrantLock();
-  private final Condition given = lock.newCondition();
+  private final Condition taskAdded = lock.newCondition();
 
   /** Guarded by the lock. */
-  private final TimerQueue agenda = new TimerQueue();
+  private final TimerQueue timers = new TimerQueue();
 
   /** Guarded by the lock: whether the loop must be woken for a new first task. */
   private boolean asleep;
@@ -29,12 +29,12 @@ public final class RealTime implements Time {
     lock.lock();
     try {
       // Read the clock under the lock, or two tasks without delay could change their order.
-      TimerQueue.Entry due = agenda.add(nanos(), delayNanos, task);
-      if (asleep && agenda.first() == due) {
+      TimerQueue.Entry entry = timers.add(nanos(), delayNanos, task);
+      if (asleep && timers.first() == entry) {
         asleep = false;
-        given.signal();
+        taskAdded.signal();
       }
-      return () -> cancel(due);
+      return () -> cancel(entry);
     } finally {
       lock.unlock();
     }
@@ -52,7 +52,7 @@ public final class RealTime implements Time {
   public void runUntil(BooleanSupplier done) {
     try {
       while (!done.getAsBoolean()) {
-        next().run();
+        awaitNextTask().run();
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
@@ -61,18 +61,18 @@ public final class RealTime implements Time {
   }
 
   /** Waits until a task is due and removes it from the queue. */
-  private Runnable next() throws InterruptedException {
+  private Runnable awaitNextTask() throws InterruptedException {
     lock.lockInterruptibly();
     try {
       while (true) {
-        TimerQueue.@Nullable Entry due = agenda.first();
-        long wait = due == null ? Long.MAX_VALUE : due.at - nanos();
-        if (due != null && wait <= 0) {
-          agenda.take();
-          return due.task;
+        TimerQueue.@Nullable Entry entry = timers.first();
+        long wait = entry == null ? Long.MAX_VALUE : entry.dueNanos - nanos();
+        if (entry != null && wait <= 0) {
+          timers.removeFirst();
+          return entry.task;
         }
         asleep = true;
-        long unused = given.awaitNanos(wait);
+        long unused = taskAdded.awaitNanos(wait);
         asleep = false;
       }
     } finally {
@@ -80,10 +80,10 @@ public final class RealTime implements Time {
     }
   }
 
-  private void cancel(TimerQueue.Entry due) {
+  private void cancel(TimerQueue.Entry entry) {
     lock.lock();
     try {
-      agenda.cancel(due);
+      timers.cancel(entry);
     } finally {
       lock.unlock();
     }

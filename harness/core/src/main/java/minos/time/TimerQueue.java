@@ -10,49 +10,49 @@ import org.jspecify.annotations.Nullable;
  * removed once they are the majority; otherwise a busy run would hold seconds of dead timers.
  */
 final class TimerQueue {
-  private static final int SWEEP_FROM = 1024;
+  private static final int SWEEP_THRESHOLD = 1024;
 
   private final PriorityQueue<Entry> queue = new PriorityQueue<>();
-  private long given;
+  private long nextOrder;
   private int cancelled;
 
   /**
    * Adds a task.
    *
-   * @param now nanoseconds
-   * @param delayNanos from now; a negative delay counts as 0, an overflow as never
+   * @param now the current time in nanoseconds
+   * @param delayNanos the delay from now; a negative delay counts as 0, an overflow as never
    */
   Entry add(long now, long delayNanos, Runnable task) {
     long delay = Math.max(0, delayNanos);
-    long at = delay > Long.MAX_VALUE - now ? Long.MAX_VALUE : now + delay;
-    Entry due = new Entry(at, given++, task);
-    queue.add(due);
-    return due;
+    long dueNanos = delay > Long.MAX_VALUE - now ? Long.MAX_VALUE : now + delay;
+    Entry entry = new Entry(dueNanos, nextOrder++, task);
+    queue.add(entry);
+    return entry;
   }
 
   /** The next task that is not cancelled; null if there is none. */
   @Nullable Entry first() {
-    Entry due = queue.peek();
-    while (due != null && due.cancelled) {
+    Entry entry = queue.peek();
+    while (entry != null && entry.cancelled) {
       queue.remove();
       cancelled--;
-      due = queue.peek();
+      entry = queue.peek();
     }
-    return due;
+    return entry;
   }
 
   /** Removes the task that {@link #first()} returned. */
-  void take() {
-    queue.remove().taken = true;
+  void removeFirst() {
+    queue.remove().removed = true;
   }
 
-  void cancel(Entry due) {
-    if (due.taken || due.cancelled) {
+  void cancel(Entry entry) {
+    if (entry.removed || entry.cancelled) {
       return;
     }
-    due.cancelled = true;
+    entry.cancelled = true;
     cancelled++;
-    if (cancelled >= SWEEP_FROM && cancelled > queue.size() / 2) {
+    if (cancelled >= SWEEP_THRESHOLD && cancelled > queue.size() / 2) {
       queue.removeIf(each -> each.cancelled);
       cancelled = 0;
     }
@@ -64,21 +64,23 @@ final class TimerQueue {
 
   /** A task and its due time. */
   static final class Entry implements Comparable<Entry> {
-    final long at;
+    final long dueNanos;
     final Runnable task;
     private final long order;
     private boolean cancelled;
-    private boolean taken;
+    private boolean removed;
 
-    private Entry(long at, long order, Runnable task) {
-      this.at = at;
+    private Entry(long dueNanos, long order, Runnable task) {
+      this.dueNanos = dueNanos;
       this.order = order;
       this.task = task;
     }
 
     @Override
     public int compareTo(Entry other) {
-      return at == other.at ? Long.compare(order, other.order) : Long.compare(at, other.at);
+      return dueNanos == other.dueNanos
+          ? Long.compare(order, other.order)
+          : Long.compare(dueNanos, other.dueNanos);
     }
   }
 }

@@ -9,7 +9,7 @@ import java.util.function.Consumer;
  * deterministic: the same tasks in the same order give the same run.
  */
 public final class VirtualTime implements Time {
-  private final TimerQueue agenda = new TimerQueue();
+  private final TimerQueue timers = new TimerQueue();
   private long now;
 
   @Override
@@ -19,8 +19,8 @@ public final class VirtualTime implements Time {
 
   @Override
   public Timer after(long delayNanos, Runnable task) {
-    TimerQueue.Entry due = agenda.add(now, delayNanos, task);
-    return () -> agenda.cancel(due);
+    TimerQueue.Entry entry = timers.add(now, delayNanos, task);
+    return () -> timers.cancel(entry);
   }
 
   @Override
@@ -32,14 +32,14 @@ public final class VirtualTime implements Time {
   @Override
   public void runUntil(BooleanSupplier done) {
     while (!done.getAsBoolean()) {
-      TimerQueue.Entry due = agenda.first();
-      if (due == null) {
+      TimerQueue.Entry entry = timers.first();
+      if (entry == null) {
         throw new IllegalStateException(
             "virtual time cannot advance from " + now + " ns: no task is due");
       }
-      agenda.take();
-      now = due.at;
-      due.task.run();
+      timers.removeFirst();
+      now = entry.dueNanos;
+      entry.task.run();
     }
   }
 }

@@ -22,30 +22,31 @@ public record NotTested(
     NODES
   }
 
-  /** How much it limits a pass, the most important first. */
+  /** How much the omission weakens a passing verdict, the most important first. */
   public enum Importance {
-    /** The user described it, or no pass means anything without it: the run is unknown. */
+    /** The user described the item, or a pass is meaningless without it: the verdict is unknown. */
     REQUIRED,
-    /** Many bugs show only with it. */
+    /** Many bugs appear only if the item is tested. */
     HIGH,
     LOW
   }
 
-  /** Sorts entries by importance, and keeps the order of equals. */
+  /** Sorts entries by importance; the sort is stable. */
   public static List<NotTested> sorted(Stream<NotTested> entries) {
     return entries.sorted(Comparator.comparing(NotTested::importance)).toList();
   }
 
-  /** The entries that all of these runs have, in the words of the first. */
+  /** Returns the entries common to all runs, with the wording of the first run. */
   public static List<NotTested> commonTo(List<List<NotTested>> runs) {
     return runs.stream()
         .limit(1)
         .flatMap(List::stream)
-        .filter(entry -> runs.stream().allMatch(run -> run.stream().anyMatch(entry::isAboutSame)))
+        .filter(
+            entry -> runs.stream().allMatch(run -> run.stream().anyMatch(entry::hasSameSubject)))
         .toList();
   }
 
-  private boolean isAboutSame(NotTested other) {
+  private boolean hasSameSubject(NotTested other) {
     return kind == other.kind && what.equals(other.what);
   }
 
@@ -54,12 +55,12 @@ public record NotTested(
   }
 
   /** A copy that makes the run unknown. */
-  public NotTested required() {
+  public NotTested asRequired() {
     return new NotTested(kind, Importance.REQUIRED, what, reason, remedy);
   }
 
-  /** A copy with other texts, such as without secrets. */
-  public NotTested mapTexts(UnaryOperator<String> change) {
+  /** Returns a copy with its strings transformed, for example to redact secrets. */
+  public NotTested mapStrings(UnaryOperator<String> change) {
     return new NotTested(
         kind, importance, change.apply(what), change.apply(reason), change.apply(remedy));
   }

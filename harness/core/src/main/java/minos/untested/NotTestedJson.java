@@ -25,7 +25,7 @@ public final class NotTestedJson {
     }
   }
 
-  /** Empty for a file of an earlier version. */
+  /** Reads the entries; a file of an earlier version has none. */
   public static List<NotTested> read(JsonNode parent) {
     return parent
         .path(FIELD)

@@ -6,7 +6,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/** Puts what was not tested into words. */
+/** Formats what was not tested as text. */
 public final class NotTestedText {
   private static final int LINES_MAX = 9;
   private static final int MOST_USEFUL = 3;
@@ -14,10 +14,10 @@ public final class NotTestedText {
   private NotTestedText() {}
 
   /**
-   * A few lines that explain the important entries, and a last one that names all others.
+   * Returns a few lines that explain the important entries, and a last line that names the rest.
    *
-   * @param entries the most important first
-   * @param file has the reasons of the others
+   * @param entries the entries, the most important first
+   * @param file the file that explains the rest
    */
   public static List<String> brief(List<NotTested> entries, String file) {
     List<String> lines = new ArrayList<>();

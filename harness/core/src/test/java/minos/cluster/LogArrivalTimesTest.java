@@ -22,9 +22,9 @@ class LogArrivalTimesTest {
   void tell_when_each_part_had_arrived() throws Exception {
     Path log = folder.resolve("stderr");
     try (LogArrivalTimes.Recorder recorder = new LogArrivalTimes.Recorder(log)) {
-      recorder.reached(10, Instant.ofEpochSecond(1));
-      recorder.reached(10, Instant.ofEpochSecond(2));
-      recorder.reached(30, Instant.ofEpochSecond(3));
+      recorder.recordSize(10, Instant.ofEpochSecond(1));
+      recorder.recordSize(10, Instant.ofEpochSecond(2));
+      recorder.recordSize(30, Instant.ofEpochSecond(3));
     }
     Files.writeString(LogArrivalTimes.file(log), "4000", StandardOpenOption.APPEND);
 

@@ -27,7 +27,7 @@ class LogReportsTest {
 
     assertEquals(
         List.of("data race, in main.count, main.main"),
-        reports.finish().stream().map(it -> it.signature().inWords()).toList());
+        reports.finish().stream().map(it -> it.signature().describe()).toList());
   }
 
   @ParameterizedTest

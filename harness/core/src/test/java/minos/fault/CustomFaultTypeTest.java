@@ -29,7 +29,7 @@ class CustomFaultTypeTest {
     Fault fault = NamedFaults.parse(label, STORE).getFirst().faults().getFirst();
 
     assertEquals(label, fault.label());
-    assertEquals(Optional.of(fault), Fault.recorded(label), "read from faults.json");
+    assertEquals(Optional.of(fault), Fault.fromRecordedLabel(label), "read from faults.json");
   }
 
   @Test
@@ -45,7 +45,7 @@ class CustomFaultTypeTest {
 
   @Test
   void stands_in_the_history_under_its_name() {
-    Fault fault = Fault.recorded("stop-writes-leader").orElseThrow();
+    Fault fault = Fault.fromRecordedLabel("stop-writes-leader").orElseThrow();
 
     assertEquals(new Invocation("stop-writes", null, "leader"), fault.operation());
   }
@@ -89,7 +89,7 @@ class CustomFaultTypeTest {
       })
   void has_no_name_with_another_meaning(String name) {
     assertFalse(CustomFaultType.whyInvalid(name).isEmpty());
-    assertEquals(Optional.empty(), CustomFaultType.recorded(name + "-one"));
+    assertEquals(Optional.empty(), CustomFaultType.fromRecordedLabel(name + "-one"));
   }
 
   @ParameterizedTest

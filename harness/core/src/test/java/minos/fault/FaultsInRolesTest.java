@@ -38,7 +38,8 @@ class FaultsInRolesTest {
             public Roles roles() {
               return ROLES;
             }
-          }, false);
+          },
+          false);
 
   @Test
   void hit_one_role_each_and_aim_only_at_leaders_that_Minos_can_find() {

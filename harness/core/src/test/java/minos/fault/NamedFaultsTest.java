@@ -97,7 +97,7 @@ class NamedFaultsTest {
     assertEquals(Fault.Family.values().length, all.size());
     for (FaultType group : BuiltInFaultType.values()) {
       assertEquals(
-          group.needs() != Capability.PACKETS_NETEM && !ONLY_BY_NAME.contains(group),
+          group.requiredCapability() != Capability.PACKETS_NETEM && !ONLY_BY_NAME.contains(group),
           all.stream()
               .flatMap(kind -> kind.faults().stream())
               .anyMatch(it -> it.type().equals(group)),

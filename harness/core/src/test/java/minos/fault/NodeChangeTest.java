@@ -71,7 +71,7 @@ class NodeChangeTest {
         "a clock setting is '+250 ms', '-250 ms and back every 50 ms' or 'x1.6', not '"
             + text
             + "'",
-        read.refusal().getMessage());
+        read.unsupportedError().getMessage());
   }
 
   @Test

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 @DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
 class DebianMirrorTest {
   private static Optional<String> among(String... suites) {
-    return DebianMirror.among(
+    return DebianMirror.find(
         Stream.of(suites).map(it -> "'http://" + it + "/InRelease' file 0").toList(), List.of());
   }
 

@@ -23,7 +23,7 @@ class MachineIdentityTest {
   @Test
   void is_not_known_by_its_host_name() {
     MachineIdentity self = MachineIdentity.CURRENT;
-    MachineIdentity twin = new MachineIdentity(self.host(), "0123", self.processes(), folder);
+    MachineIdentity twin = new MachineIdentity(self.host(), "0123", self.pidNamespace(), folder);
 
     assertFalse(new OwnerProcess(Integer.MAX_VALUE, 1, twin.name()).isGone());
     assertFalse(new OwnerProcess(Integer.MAX_VALUE, 1, self.host()).isGone());
@@ -32,7 +32,7 @@ class MachineIdentityTest {
 
   @Test
   void knows_its_own_earlier_boots_only() {
-    runner("aa", "1").remember();
+    runner("aa", "1").recordBoot();
 
     assertTrue(runner("bb", "1").hasRebootedSince(runner("aa", "1").name()));
     assertFalse(runner("bb", "1").hasRebootedSince(runner("cc", "1").name()));
@@ -43,7 +43,7 @@ class MachineIdentityTest {
 
   @Test
   void is_not_a_container_on_it_that_sees_other_processes() {
-    runner("aa", "1").remember();
+    runner("aa", "1").recordBoot();
 
     assertNotEquals(runner("aa", "1").name(), runner("aa", "2").name());
     assertFalse(runner("aa", "2").hasRebootedSince(runner("aa", "1").name()));

@@ -32,7 +32,7 @@ class ActiveFaultJournalFileTest {
   @Test
   void of_a_run_that_lives_is_nobody_elses_business() throws Exception {
     try (ActiveFaultJournalFile journal = ActiveFaultJournalFile.begin(folder(), "living", false)) {
-      journal.breaking(CUT, 1);
+      journal.recordInjection(CUT, 1);
 
       assertEquals(List.of(), KilledRuns.find(results).runs());
     }
@@ -42,13 +42,13 @@ class ActiveFaultJournalFileTest {
   void of_a_killed_run_tells_what_was_not_healed() throws Exception {
     RunFolder folder = folder();
     try (ActiveFaultJournalFile journal = ActiveFaultJournalFile.begin(folder, "killed", true)) {
-      journal.breaking(CUT, 1);
-      journal.breaking(PAUSE, 2);
-      journal.healed(Family.PARTITION, 3);
+      journal.recordInjection(CUT, 1);
+      journal.recordInjection(PAUSE, 2);
+      journal.recordHealing(Family.PARTITION, 3);
       killed(folder);
     }
 
-    List<ActiveFaultJournalFile.Unfinished> runs = KilledRuns.find(results).runs();
+    List<ActiveFaultJournalFile.UnfinishedRun> runs = KilledRuns.find(results).runs();
 
     assertEquals(1, runs.size());
     assertEquals("killed was killed with active faults: pause-one", runs.getFirst().sentence());
@@ -58,7 +58,7 @@ class ActiveFaultJournalFileTest {
   void knows_a_fault_before_it_is_injected_but_for_a_line_that_was_cut_off() throws Exception {
     RunFolder folder = folder();
     try (ActiveFaultJournalFile journal = ActiveFaultJournalFile.begin(folder, "killed", true)) {
-      journal.breaking(CUT, 1);
+      journal.recordInjection(CUT, 1);
       killed(folder);
       Path file = folder.path().resolve(ActiveFaultJournalFile.FILE);
       Files.writeString(file, Files.readString(file) + "{\"breaking\":\"pau");
@@ -73,25 +73,25 @@ class ActiveFaultJournalFileTest {
   void is_over_when_the_cluster_is_gone_or_stays_whole() throws Exception {
     RunFolder gone = folder();
     try (ActiveFaultJournalFile journal = ActiveFaultJournalFile.begin(gone, "gone", false)) {
-      journal.breaking(CUT, 1);
+      journal.recordInjection(CUT, 1);
     }
     killed(gone);
     RunFolder whole = folder();
     try (ActiveFaultJournalFile journal = ActiveFaultJournalFile.begin(whole, "whole", true)) {
-      journal.breaking(CUT, 1);
-      journal.healed(Family.PARTITION, 2);
+      journal.recordInjection(CUT, 1);
+      journal.recordHealing(Family.PARTITION, 2);
     }
     killed(whole);
     RunFolder broken = folder();
     try (ActiveFaultJournalFile journal = ActiveFaultJournalFile.begin(broken, "broken", true)) {
-      journal.breaking(CUT, 1);
+      journal.recordInjection(CUT, 1);
     }
     killed(broken);
 
     assertEquals(
         List.of("broken"),
         KilledRuns.find(results).runs().stream()
-            .map(ActiveFaultJournalFile.Unfinished::run)
+            .map(ActiveFaultJournalFile.UnfinishedRun::run)
             .toList());
   }
 
@@ -99,7 +99,7 @@ class ActiveFaultJournalFileTest {
   void is_settled_once_all_is_healed_and_not_before() throws Exception {
     RunFolder folder = folder();
     try (ActiveFaultJournalFile journal = ActiveFaultJournalFile.begin(folder, "killed", true)) {
-      journal.breaking(JUMP, 1);
+      journal.recordInjection(JUMP, 1);
       killed(folder);
     }
     List<BrokenOff> asked = new ArrayList<>();
@@ -141,7 +141,7 @@ class ActiveFaultJournalFileTest {
   private static void killed(RunFolder folder) throws Exception {
     Path file = folder.path().resolve(ActiveFaultJournalFile.FILE);
     OwnerProcess self = OwnerProcess.self();
-    OwnerProcess gone = new OwnerProcess(self.pid(), self.started() - 1, self.machine());
+    OwnerProcess gone = new OwnerProcess(self.pid(), self.startTime() - 1, self.machine());
     Files.writeString(file, Files.readString(file).replace(self.label(), gone.label()));
   }
 }

@@ -212,7 +212,7 @@ class RunInfoTest {
   void has_the_isolation_level_that_the_store_promises() throws FileAccessException {
     minos.run.Test test = test("kill", Optional.empty());
     ClientPlan promised =
-        test.clients().promising(Isolation.named("snapshot-isolation").orElseThrow());
+        test.clients().withIsolation(Isolation.named("snapshot-isolation").orElseThrow());
     RunInfo info =
         new RunInfo(
             new minos.run.Test(
@@ -257,7 +257,7 @@ class RunInfoTest {
     minos.run.Test usual = test("partition-halves", Optional.empty());
     return new minos.run.Test(
         usual.deployment(),
-        usual.clients().doing(script),
+        usual.clients().withOps(script),
         usual.faults(),
         usual.time(),
         usual.seed());

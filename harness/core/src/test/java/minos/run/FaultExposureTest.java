@@ -41,7 +41,7 @@ class FaultExposureTest {
 
     RunResult result = runs.run();
 
-    assertTrue(result.faults().getFirst().askedNanos() > 5 * SECOND, result.faults()::toString);
+    assertTrue(result.faults().getFirst().requestedNanos() > 5 * SECOND, result.faults()::toString);
     assertEquals(List.of(), RunTrustCheck.of(result).verdictOnRun().reasons());
   }
 
@@ -74,7 +74,7 @@ class FaultExposureTest {
     List<FaultRecord> faults = runs.run().faults();
 
     assertTrue(
-        faults.get(1).askedNanos()
+        faults.get(1).requestedNanos()
             > Objects.requireNonNull(faults.getFirst().healedNanos()) + 3 * SECOND,
         faults::toString);
   }
@@ -102,7 +102,7 @@ class FaultExposureTest {
         List.of("Fault partition-n2 at 1.5 s was not observed: no client asked n2 during it."),
         RunTrustCheck.of(result).verdictOnRun().reasons());
     assertTrue(
-        result.faults().getFirst().inForceNanos() > 7 * SECOND,
+        result.faults().getFirst().activeNanos() > 7 * SECOND,
         "it lasted longer, to give clients a chance");
   }
 

@@ -29,7 +29,8 @@ class FaultSelectionTest {
   private static Optional<String> obstacle(SchedulePattern pattern, String... faults) {
     FaultTiming timing = new FaultTiming(pattern, Optional.of(Duration.ofSeconds(5)));
     try {
-      new FaultSelection(List.of(faults), Optional.empty(), timing).require(WITHOUT_CLOCKS);
+      new FaultSelection(List.of(faults), Optional.empty(), timing)
+          .requireInjectable(WITHOUT_CLOCKS);
       return Optional.empty();
     } catch (ClusterFailed e) {
       return Optional.of(String.valueOf(e.getMessage()));
@@ -49,7 +50,7 @@ class FaultSelectionTest {
         new FaultSelection(List.of("partition", "kill", "disk-full"), Optional.empty(), timing);
 
     assertEquals(NamedFaults.parse("disk-full", WITHOUT_CLOCKS), named.unscheduled(WITHOUT_CLOCKS));
-    assertEquals(List.of(), named.of(List.of("all")).unscheduled(WITHOUT_CLOCKS));
+    assertEquals(List.of(), named.withNames(List.of("all")).unscheduled(WITHOUT_CLOCKS));
   }
 
   @Test

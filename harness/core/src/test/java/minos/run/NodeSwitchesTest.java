@@ -101,7 +101,7 @@ class NodeSwitchesTest {
         operations(1, NodeSwitches.atEachNode(NODES, Generators.once(READ))).getFirst();
 
     assertFalse(node(first).isEmpty());
-    assertEquals(READ, NodeSwitches.anywhere(first));
+    assertEquals(READ, NodeSwitches.routeAnywhere(first));
   }
 
   private static List<Object> node(Invocation invocation) {

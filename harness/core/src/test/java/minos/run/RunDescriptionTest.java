@@ -17,7 +17,9 @@ class RunDescriptionTest {
   @Test
   void collects_the_values_of_a_repeated_option_and_keeps_the_last_of_a_name() {
     RunDescription run =
-        RunDescription.EMPTY.withText(RunOptions.SET, "a=1,b=2").withText(RunOptions.SET, "a=x=y");
+        RunDescription.EMPTY
+            .withParsed(RunOptions.SET, "a=1,b=2")
+            .withParsed(RunOptions.SET, "a=x=y");
 
     assertEquals(Map.of("a", "x=y", "b", "2"), run.get(RunOptions.SET));
   }
@@ -38,7 +40,7 @@ class RunDescriptionTest {
             .withDefaults(RunDescription.parse(Map.of("keys", "2", "rate", "0.5")))
             .withDefaultPairs(RunOptions.SET, new TreeMap<>(Map.of("a", "0", "b", "2")));
 
-    assertEquals(Map.of("keys", "7", "rate", "0.5", "set", "a=1,b=2"), run.texts());
+    assertEquals(Map.of("keys", "7", "rate", "0.5", "set", "a=1,b=2"), run.toStringMap());
   }
 
   @Test

@@ -35,7 +35,8 @@ class ScriptedFaultTimesTest {
     List<FaultRecord> faults =
         run(List.of(1, 6, 1, 1), fault("kill-n1", 2, 6), fault("kill-n2", 7, 15));
 
-    assertEquals(List.of(2.0, 7.0), faults.stream().map(it -> seconds(it.askedNanos())).toList());
+    assertEquals(
+        List.of(2.0, 7.0), faults.stream().map(it -> seconds(it.requestedNanos())).toList());
     assertEquals(12.0, seconds(healed(faults.get(0))));
     assertEquals(State.GONE, seen[0], "the end of the first fault leaves the second alone");
     assertEquals(16.0, seconds(healed(faults.get(1))));
@@ -46,7 +47,8 @@ class ScriptedFaultTimesTest {
     List<FaultRecord> faults =
         run(List.of(1, 6, 1, 1), fault("kill-n1", 2, 6), fault("pause-n1", 7, 15));
 
-    assertEquals(List.of(2.0, 12.0), faults.stream().map(it -> seconds(it.askedNanos())).toList());
+    assertEquals(
+        List.of(2.0, 12.0), faults.stream().map(it -> seconds(it.requestedNanos())).toList());
   }
 
   @Test
@@ -54,7 +56,8 @@ class ScriptedFaultTimesTest {
     List<FaultRecord> faults =
         run(List.of(6, 1, 1, 1), fault("members-remove-n1", 2, 15), fault("partition-n2", 4, 7));
 
-    assertEquals(List.of(2.0, 4.0), faults.stream().map(it -> seconds(it.askedNanos())).toList());
+    assertEquals(
+        List.of(2.0, 4.0), faults.stream().map(it -> seconds(it.requestedNanos())).toList());
     assertEquals(8.0, seconds(healed(faults.get(1))));
   }
 
@@ -63,7 +66,7 @@ class ScriptedFaultTimesTest {
     List<FaultRecord> faults =
         run(List.of(1, 6, 1, 1), fault("kill-n1", 2, 6), fault("kill-one", 7, 15));
 
-    assertEquals(12.0, seconds(faults.get(1).askedNanos()));
+    assertEquals(12.0, seconds(faults.get(1).requestedNanos()));
   }
 
   @Test
@@ -78,7 +81,8 @@ class ScriptedFaultTimesTest {
 
     List<FaultRecord> faults = run(List.of(0, 0, 0, 0), afterWrite, fault("pause-n3", 7, 9));
 
-    assertEquals(List.of(4.0, 9.0), faults.stream().map(it -> seconds(it.askedNanos())).toList());
+    assertEquals(
+        List.of(4.0, 9.0), faults.stream().map(it -> seconds(it.requestedNanos())).toList());
     assertEquals(1, faults.get(1).service().operations());
   }
 

@@ -11,7 +11,8 @@ import java.util.stream.IntStream;
 import minos.fault.FaultSupport;
 import minos.fault.NamedFaults;
 import minos.fault.schedule.FaultScript;
-import minos.fault.schedule.TurnsForTests; import minos.fault.schedule.Pace;
+import minos.fault.schedule.Pace;
+import minos.fault.schedule.TurnsForTests;
 import minos.generate.Generator;
 import minos.generate.Generator.Invocation;
 import minos.generate.Generators;
@@ -84,7 +85,7 @@ public final class SimulatedMapRun {
             new StoreMemory()),
         length,
         limits,
-        RunPlan.Deep.NONE);
+        RunPlan.BackgroundPlan.NONE);
   }
 
   /** Runs on a machine that gives Minos no processor for half a second. */

@@ -46,7 +46,7 @@ class RealTrialsTest {
     RealTrials.Result<String> result = shrink(LONG, always(RealTrialsTest::isStale));
 
     RunSchedule least = result.smallest().schedule();
-    assertEquals(2, least.operations());
+    assertEquals(2, least.operationCount());
     assertEquals(List.of(), least.faults());
     assertEquals(2, least.activeClients().size());
     assertEquals(10, result.repeats());
@@ -86,10 +86,12 @@ class RealTrialsTest {
   void sends_an_operation_to_the_same_node_after_another_one_was_removed() {
     List<Op> reads =
         Stream.of("n1", "n2", "n3")
-            .map(node -> NodeSwitches.at(node, OpScript.invocation(WHOLE.ops().get(1))).op(0, 0, 0))
+            .map(node ->
+                NodeSwitches.routeTo(node, OpScript.invocation(WHOLE.ops().get(1))).op(0, 0, 0))
             .toList();
 
-    RunSchedule fewer = new NodeRemoval(WHOLE.nodeNames(), List.of("n1")).of(WHOLE.withOps(reads));
+    RunSchedule fewer =
+        new NodeRemoval(WHOLE.nodeNames(), List.of("n1")).applyTo(WHOLE.withOps(reads));
 
     assertEquals(
         List.of("any", "n1", "n2"),
@@ -117,14 +119,14 @@ class RealTrialsTest {
     AtomicBoolean hasFailed = new AtomicBoolean();
     Predicate<RunSchedule> fails =
         it ->
-            it.operations() >= 7
+            it.operationCount() >= 7
                 ? noted(isStale(it), hasFailed)
                 : hasFailed.get() && lucky.getAndIncrement() == 0;
 
     RealTrials.Result<String> result = shrink(LONG, fails);
 
     assertTrue(lucky.get() > 0, lines::toString);
-    assertEquals(7, result.smallest().schedule().operations());
+    assertEquals(7, result.smallest().schedule().operationCount());
     assertEquals(10, result.failedRepeats());
   }
 
@@ -157,8 +159,8 @@ class RealTrialsTest {
     assertEquals(
         List.of(kill("n1", 4).fault()),
         least.faults().stream().map(FaultScript.Entry::fault).toList());
-    assertEquals(0, least.operations());
-    assertTrue(least.load().isPresent() && least.end() <= 2 * SECOND, least::toString);
+    assertEquals(0, least.operationCount());
+    assertTrue(least.generatedLoad().isPresent() && least.end() <= 2 * SECOND, least::toString);
   }
 
   @Test
@@ -286,7 +288,7 @@ class RealTrialsTest {
           public void ended(String what, RunSchedule schedule, Ending<?> ending) {
             lines.add(
                 (ending instanceof Ending.Failed<?> ? "failed " : "passed ")
-                    + schedule.operations());
+                    + schedule.operationCount());
           }
 
           @Override
@@ -296,7 +298,7 @@ class RealTrialsTest {
         new RealTrials<>(failed(whole, "recorded"), keepsOperations, 2, deadline, runs, listener);
     RunSchedule unused =
         new Shrinker(whole, trials, false, true, (what, before, after, count) -> {}).run();
-    return trials.result();
+    return trials.measureResult();
   }
 
   /** A run that takes no time. */
@@ -332,7 +334,7 @@ class RealTrialsTest {
         .anyMatch(entry ->
             entry.fault() instanceof Fault.Resolved killed
                 && killed.family() == Fault.Family.KILL
-                && killed.named().contains(node));
+                && killed.namedNodes().contains(node));
   }
 
   private static final RunSchedule WHOLE = whole();

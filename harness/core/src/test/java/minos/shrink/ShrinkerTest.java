@@ -40,7 +40,7 @@ class ShrinkerTest {
   void keeps_what_the_failure_needs_and_nothing_else() {
     RunSchedule least = shrink(it -> writes(it, 17) && reads(it, 1) && kills(it));
 
-    assertEquals(2, least.operations());
+    assertEquals(2, least.operationCount());
     assertEquals(List.of(1L), least.keys());
     assertEquals(1, least.faults().size());
     assertEquals(1, least.nodes());
@@ -131,7 +131,7 @@ class ShrinkerTest {
   void takes_another_seed_where_its_own_no_longer_fails() {
     RunSchedule least = shrink(it -> it.equals(WHOLE) || (it.seed() % 4 == 3 && reads(it, 2)));
 
-    assertEquals(1, least.operations());
+    assertEquals(1, least.operationCount());
     assertEquals(3, least.seed() % 4);
   }
 
@@ -140,18 +140,18 @@ class ShrinkerTest {
     List<Mishap> mishaps =
         LongStream.range(1, 30).mapToObj(n -> new Mishap("n2", "n5", n, List.of())).toList();
     Predicate<RunSchedule> losesTheNinth =
-        it -> it.mishaps().orElseThrow().stream().anyMatch(mishap -> mishap.number() == 9);
+        it -> it.messageFaults().orElseThrow().stream().anyMatch(mishap -> mishap.number() == 9);
 
     RunSchedule least =
         new Shrinker(
-                WHOLE.withMishaps(mishaps),
+                WHOLE.withMessageFaults(mishaps),
                 new SimulatedTrials(losesTheNinth, () -> false, 1),
                 true,
                 false,
                 this::step)
             .run();
 
-    assertEquals(Optional.of(List.of(new Mishap("n1", "n2", 9, List.of()))), least.mishaps());
+    assertEquals(Optional.of(List.of(new Mishap("n1", "n2", 9, List.of()))), least.messageFaults());
   }
 
   @Test
@@ -167,7 +167,9 @@ class ShrinkerTest {
                 this::step)
             .run();
 
-    assertTrue(least.operations() < WHOLE.operations() && least.operations() > 1, steps::toString);
+    assertTrue(
+        least.operationCount() < WHOLE.operationCount() && least.operationCount() > 1,
+        steps::toString);
     assertTrue(writes(least, 17));
   }
 
@@ -180,7 +182,7 @@ class ShrinkerTest {
     steps.add(
         what.equals("faults")
             ? "faults: " + before.faults().size() + " to " + after.faults().size()
-            : what + ": " + before.operations() + " to " + after.operations());
+            : what + ": " + before.operationCount() + " to " + after.operationCount());
   }
 
   private static boolean writes(RunSchedule it, long value) {

@@ -52,7 +52,7 @@ import picocli.CommandLine.Parameters;
       "  tail -n +1 -f history.jsonl | minos check --model register --follow -"
     })
 public final class CheckCommand implements Callable<Integer> {
-  private static final List<Integer> BEST_FIRST =
+  private static final List<Integer> CODES_BY_SEVERITY =
       List.of(
           ExitCode.VALID,
           ExitCode.UNKNOWN,
@@ -97,7 +97,7 @@ public final class CheckCommand implements Callable<Integer> {
       description =
           "Write a page for a browser: the verdict, the smallest contradiction, and the operations"
               + " over time.")
-  private @Nullable Path page;
+  private @Nullable Path htmlFile;
 
   @Option(
       names = "--json",
@@ -112,56 +112,56 @@ public final class CheckCommand implements Callable<Integer> {
   }
 
   /**
-   * The command for some files, and perhaps a model program after them; empty if the words need
-   * picocli.
+   * Creates the command if the arguments are only files, optionally followed by a model program;
+   * empty if they need picocli.
    */
   public static Optional<CheckCommand> withoutParser(
-      Console console, InstalledExtensions extensions, List<String> words) {
+      Console console, InstalledExtensions extensions, List<String> args) {
     CheckCommand command = new CheckCommand(console, extensions);
-    command.arguments = words;
-    int option = words.size() - 2;
-    if (option > 0
-        && words.get(option).equals(CheckOptions.MODEL_PROGRAM)
-        && !needsParser(words.getLast())) {
-      command.arguments = words.subList(0, option);
-      command.options.useModelProgram(words.getLast());
+    command.arguments = args;
+    int optionIndex = args.size() - 2;
+    if (optionIndex > 0
+        && args.get(optionIndex).equals(CheckOptions.MODEL_PROGRAM)
+        && !needsParser(args.getLast())) {
+      command.arguments = args.subList(0, optionIndex);
+      command.options.useModelProgram(args.getLast());
     }
     return command.arguments.stream().anyMatch(CheckCommand::needsParser)
         ? Optional.empty()
         : Optional.of(command);
   }
 
-  /** Whether a word is an option, or names a file with further words. */
-  private static boolean needsParser(String word) {
-    return word.startsWith("-") || word.startsWith("@");
+  /** Whether an argument is an option, or names an argument file. */
+  private static boolean needsParser(String argument) {
+    return argument.startsWith("-") || argument.startsWith("@");
   }
 
   @Override
   public Integer call() throws BadArguments, FileAccessException {
     options.validate();
-    boolean usesUsualFields = fields.names().theirs().isEmpty();
+    boolean usesDefaultFields = fields.names().customNames().isEmpty();
     List<CheckInput> targets = targets();
     if (follow.isSet()) {
-      if (!usesUsualFields) {
+      if (!usesDefaultFields) {
         throw new BadArguments("--follow reads the usual fields only; drop --fields");
       }
       return follow(targets);
     }
-    boolean asksKnossos = options.asksKnossos();
-    if (witness.isSet() && (asksKnossos || targets.size() != 1)) {
+    boolean usesKnossos = options.usesKnossos();
+    if (witness.isSet() && (usesKnossos || targets.size() != 1)) {
       throw new BadArguments(
           "--witness needs a single history, and cannot be used with --checker knossos or both");
     }
-    if (page != null && targets.size() != 1) {
+    if (htmlFile != null && targets.size() != 1) {
       throw new BadArguments(
           "--html needs a single history, but there are %d: name one of them"
               .formatted(targets.size()));
     }
-    if (!asksKnossos) {
+    if (!usesKnossos) {
       return check(targets, new HistoryChecker(options, Optional.empty()));
     }
-    try (Knossos other = knossos.start()) {
-      return check(targets, new HistoryChecker(options, Optional.of(other)));
+    try (Knossos knossosChecker = knossos.start()) {
+      return check(targets, new HistoryChecker(options, Optional.of(knossosChecker)));
     }
   }
 
@@ -170,19 +170,20 @@ public final class CheckCommand implements Callable<Integer> {
         || lenient
         || explain
         || witness.isSet()
-        || page != null) {
+        || htmlFile != null) {
       throw new BadArguments(
           "--follow reads standard input only: name - as the only FILE, and drop --lenient,"
               + " --explain, --witness and --html");
     }
-    CheckOptions.StreamModel asked = options.checkerForStream();
+    CheckOptions.StreamModel streamModel = options.checkerForStream();
     try {
-      FollowOption.Outcome outcome = follow.follow(System.in, asked.model(), options.limits());
+      FollowOption.Outcome outcome =
+          follow.follow(System.in, streamModel.model(), options.limits());
       CheckResultPrinter printer = printer(true);
       printer.warn(outcome.warnings());
       return printer.print(
-          CheckInput.INPUT,
-          asked.choice(),
+          CheckInput.STDIN_NAME,
+          streamModel.choice(),
           outcome.counts(),
           Optional.empty(),
           MissingEventCounts.NONE,
@@ -194,26 +195,27 @@ public final class CheckCommand implements Callable<Integer> {
     }
   }
 
-  private CheckResultPrinter printer(boolean alone) {
-    return new CheckResultPrinter(console, json, explain, page, alone);
+  private CheckResultPrinter printer(boolean isOnlyHistory) {
+    return new CheckResultPrinter(console, json, explain, htmlFile, isOnlyHistory);
   }
 
   private int check(List<CheckInput> targets, HistoryChecker checkers) throws BadArguments {
     HistoryLoader histories =
-        new HistoryLoader(lenient, fields.names().forOwnModel(checkers.options().hasOwnModel()));
+        new HistoryLoader(lenient, fields.names().forCustomModel(checkers.options().hasOwnModel()));
     CheckResultPrinter printer = printer(targets.size() == 1);
-    InputCheck each = new InputCheck(extensions, results, histories, checkers, witness, printer);
+    InputCheck inputCheck =
+        new InputCheck(extensions, results, histories, checkers, witness, printer);
     List<Integer> codes = new ArrayList<>();
-    boolean isInDoubt = false;
+    boolean checkersDisagree = false;
     for (CheckInput target : targets) {
       try {
-        codes.add(each.check(target));
+        codes.add(inputCheck.check(target));
       } catch (BadArguments e) {
         codes.add(printer.printFailure(target.name(), e, ExitCode.BAD_ARGUMENTS));
       } catch (FileAccessException e) {
         codes.add(printer.printFailure(target.name(), e, ExitCode.FAILED));
       } catch (HistoryChecker.CheckersDisagree e) {
-        isInDoubt = true;
+        checkersDisagree = true;
         codes.add(printer.printDisagreement(target.name(), e));
       }
     }
@@ -221,23 +223,23 @@ public final class CheckCommand implements Callable<Integer> {
       int valid = Collections.frequency(codes, ExitCode.VALID);
       int violated = Collections.frequency(codes, ExitCode.INVALID);
       int unknown = Collections.frequency(codes, ExitCode.UNKNOWN);
-      int others = codes.size() - valid - violated - unknown;
+      int notChecked = codes.size() - valid - violated - unknown;
       console.complain(
           "%,d histories: %,d valid, %,d violated, %,d unknown, %,d not checked"
-              .formatted(codes.size(), valid, violated, unknown, others));
+              .formatted(codes.size(), valid, violated, unknown, notChecked));
     }
     // One damaged run in a folder must not hide the violation of another.
     boolean areFolders = arguments.stream().map(Path::of).allMatch(Files::isDirectory);
-    return areFolders && !isInDoubt && codes.contains(ExitCode.INVALID)
+    return areFolders && !checkersDisagree && codes.contains(ExitCode.INVALID)
         ? ExitCode.INVALID
-        : Collections.max(codes, Comparator.comparingInt(BEST_FIRST::indexOf));
+        : Collections.max(codes, Comparator.comparingInt(CODES_BY_SEVERITY::indexOf));
   }
 
   private List<CheckInput> targets() throws BadArguments, FileAccessException {
     List<CheckInput> targets = new ArrayList<>();
-    List<String> leftOut = new ArrayList<>();
+    List<String> skipWarnings = new ArrayList<>();
     for (String argument : arguments) {
-      List<CheckInput> found = CheckInput.resolve(argument, leftOut);
+      List<CheckInput> found = CheckInput.resolve(argument, skipWarnings);
       if (found.isEmpty()) {
         throw new BadArguments(
             argument
@@ -246,7 +248,7 @@ public final class CheckCommand implements Callable<Integer> {
       }
       targets.addAll(found);
     }
-    printer(true).warn(leftOut);
+    printer(true).warn(skipWarnings);
     return targets;
   }
 }

@@ -29,13 +29,19 @@ import org.jspecify.annotations.Nullable;
  *
  * @param json whether to print JSON instead of text
  * @param explain whether to explain violations step by step
- * @param page file for a page with the contradiction and the operations; null for none
- * @param alone whether it is the only history, so that there is room for details
+ * @param htmlFile the HTML file for the contradiction and the operations; null for none
+ * @param isOnlyHistory whether there is only one history, so that details are printed
  */
 record CheckResultPrinter(
-    Console console, boolean json, boolean explain, @Nullable Path page, boolean alone) {
+    Console console,
+    boolean json,
+    boolean explain,
+    @Nullable Path htmlFile,
+    boolean isOnlyHistory) {
 
   /**
+   * Prints the result for one history, and returns its exit code.
+   *
    * @param columns the history; empty if it is not in memory
    */
   int print(
@@ -47,15 +53,15 @@ record CheckResultPrinter(
       CheckResult checkResult)
       throws FileAccessException {
     Verdict verdict = checkResult.verdict();
-    boolean ofRun = verdict.checker().equals(RunCheck.RUN.label());
+    boolean isRunVerdict = verdict.checker().equals(RunCheck.RUN.label());
     CheckReportText.Summary summary =
         new CheckReportText.Summary(
             name,
-            ofRun ? Headline.property(RunCheck.RUN.label()) : choice.property(),
+            isRunVerdict ? Headline.property(RunCheck.RUN.label()) : choice.property(),
             choice.model().label() + checkResult.notes(),
             counts,
             omissions,
-            checkResult.hinted(),
+            checkResult.verdictWithHints(),
             checkResult.nanos());
     if (json) {
       console.print(json(summary, choice.model(), checkResult));
@@ -66,22 +72,22 @@ record CheckResultPrinter(
           .flatMap(hint -> WordWrap.of(Paint.harmless(hint), console.columns() - 2).stream())
           .forEach(line -> console.print("  " + line + "\n"));
       console.print(
-          alone
+          isOnlyHistory
               ? CheckReportText.details(verdict, columns, explain, paint, console.columns())
               : "");
     }
-    if (page != null && columns.isPresent()) {
+    if (htmlFile != null && columns.isPresent()) {
       String html = HistoryReport.of(summary, columns.get()).page();
-      FileAccessException.writeNamedOrThrow(page, file -> Files.writeString(file, html));
-      console.complain(page + ": page for a browser");
+      FileAccessException.writeUserFileOrThrow(htmlFile, file -> Files.writeString(file, html));
+      console.complain(htmlFile + ": page for a browser");
     }
     return ExitCode.of(verdict.validity());
   }
 
   private static String json(
       CheckReportText.Summary summary, AssumedModel model, CheckResult checkResult) {
-    VerdictJson.Subject subject =
-        new VerdictJson.Subject(
+    VerdictJson.CheckedFile subject =
+        new VerdictJson.CheckedFile(
             summary.name(),
             model.name(),
             model.source().label(),
@@ -89,7 +95,7 @@ record CheckResultPrinter(
             summary.counts().keys(),
             summary.omissions(),
             checkResult.jepsen());
-    return VerdictJson.line(subject, checkResult.hinted(), checkResult.nanos());
+    return VerdictJson.line(subject, checkResult.verdictWithHints(), checkResult.nanos());
   }
 
   /** Prints why a history could not be checked. */
@@ -111,10 +117,10 @@ record CheckResultPrinter(
   }
 
   /**
-   * Whether the output has more than the verdict's line, so that explanations are worth their time.
+   * Whether the output has more than the verdict line, so that explanations are worth computing.
    */
   boolean showsDetails() {
-    return alone || json;
+    return isOnlyHistory || json;
   }
 
   void warn(List<String> warnings) {

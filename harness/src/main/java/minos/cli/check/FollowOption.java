@@ -33,7 +33,7 @@ final class FollowOption {
               + " violation; needs --model.")
   private boolean isSet;
 
-  /** The verdict, and how many operations it is about. */
+  /** The verdict, and the counts of the operations that it covers. */
   record Outcome(OperationCounts counts, CheckResult checkResult, List<String> warnings) {}
 
   boolean isSet() {
@@ -44,36 +44,39 @@ final class FollowOption {
   Outcome follow(InputStream in, Model<?> model, Limits limits)
       throws IOException, MalformedHistoryException {
     RealTime clock = new RealTime();
-    long begin = clock.nanos();
-    OpStream ops = new OpStream(in, CheckInput.INPUT);
+    long startNanos = clock.nanos();
+    OpStream ops = new OpStream(in, CheckInput.STDIN_NAME);
     StreamChecker check = new StreamChecker(model, limits.memoryBytes());
-    Map<String, Map<Op.Type, Long>> seen = new TreeMap<>();
+    Map<String, Map<Op.Type, Long>> typeCounts = new TreeMap<>();
     Map<String, String> errors = new TreeMap<>();
-    Optional<LinearizabilityViolation> found = Optional.empty();
+    Optional<LinearizabilityViolation> firstViolation = Optional.empty();
     for (Optional<Op> op = ops.next(); op.isPresent(); op = ops.next()) {
       if (!op.get().isByNemesis()) {
-        count(op.get(), seen, errors);
+        count(op.get(), typeCounts, errors);
       }
-      found = check.add(op.get());
-      if (found.isPresent()) {
+      firstViolation = check.add(op.get());
+      if (firstViolation.isPresent()) {
         break;
       }
     }
     Verdict verdict =
-        found
+        firstViolation
             .map(violation -> Verdicts.invalid("linearizable", violation.reason()))
             .orElseGet(check::close);
-    SuccessRate successes = new SuccessRate(counts(seen), errors);
+    SuccessRate successes = new SuccessRate(counts(typeCounts), errors);
     Counts total = successes.total();
     return new Outcome(
-        new OperationCounts(total.ok(), total.fail(), total.info(), check.objects()),
-        new CheckResult(HistoryTrustCheck.of(verdict, successes), clock.nanos() - begin, ""),
+        new OperationCounts(total.ok(), total.fail(), total.info(), check.objectCount()),
+        new CheckResult(
+            HistoryTrustCheck.checkSuccessRate(verdict, successes), clock.nanos() - startNanos, ""),
         ops.warnings());
   }
 
   private static void count(
-      Op op, Map<String, Map<Op.Type, Long>> seen, Map<String, String> errors) {
-    seen.computeIfAbsent(op.f(), f -> new EnumMap<>(Op.Type.class)).merge(op.type(), 1L, Long::sum);
+      Op op, Map<String, Map<Op.Type, Long>> typeCounts, Map<String, String> errors) {
+    typeCounts
+        .computeIfAbsent(op.f(), f -> new EnumMap<>(Op.Type.class))
+        .merge(op.type(), 1L, Long::sum);
     if (op.type() == Op.Type.FAIL || op.type() == Op.Type.INFO) {
       SuccessRate.error(op).ifPresent(error -> errors.putIfAbsent(op.f(), error));
     }
@@ -82,9 +85,9 @@ final class FollowOption {
   /**
    * Counts the operations by name; those that neither succeeded nor failed count as indeterminate.
    */
-  private static Map<String, Counts> counts(Map<String, Map<Op.Type, Long>> seen) {
+  private static Map<String, Counts> counts(Map<String, Map<Op.Type, Long>> typeCounts) {
     Map<String, Counts> counts = new TreeMap<>();
-    seen.forEach((f, types) -> {
+    typeCounts.forEach((f, types) -> {
       long begun = types.getOrDefault(Op.Type.INVOKE, 0L);
       long ok = types.getOrDefault(Op.Type.OK, 0L);
       long fail = types.getOrDefault(Op.Type.FAIL, 0L);

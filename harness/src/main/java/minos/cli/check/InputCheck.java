@@ -53,15 +53,15 @@ record InputCheck(
         if (!Files.exists(recorded.file())) {
           throw new BadArguments("cannot read " + recorded.file() + ": no such file");
         }
-        Optional<String> lack =
+        Optional<String> incompleteReason =
             FileAccessException.readOrThrow(recorded.file(), FilePerClientFolder::whyNotAlone);
-        if (lack.isPresent()) {
-          throw new BadArguments(lack.get());
+        if (incompleteReason.isPresent()) {
+          throw new BadArguments(incompleteReason.get());
         }
         yield checkLoaded(target, histories.load(recorded.file()));
       }
       case CheckInput.ClientFiles clients -> checkLoaded(target, clients.load(histories));
-      case CheckInput.StandardInput input -> checkLoaded(input, histories.loadInput());
+      case CheckInput.StandardInput input -> checkLoaded(input, histories.loadStandardInput());
     };
   }
 
@@ -72,11 +72,11 @@ record InputCheck(
     Columns columns = loaded.columns();
     RecordedHistory history = new RecordedHistory(columns, loaded.omissions());
     requireValues(name, history);
-    UnusedInput.fields(columns, histories.names())
+    UnusedInput.unusedFieldsWarning(columns, histories.names())
         .ifPresent(unused -> warn(name, Stream.of(unused)));
     JepsenTest test =
         input instanceof CheckInput.HistoryFile recorded
-            ? JepsenTest.beside(recorded.file())
+            ? JepsenTest.readNextTo(recorded.file())
             : JepsenTest.NONE;
     List<ChosenChecker> choices = checkers.options().checkersForHistory(name, columns, test);
     if (!printer.showsDetails()) {
@@ -92,14 +92,14 @@ record InputCheck(
     }
     warn(name, history.warnings(choices, decision).stream());
     CheckResult checkResult =
-        hinted(checks.resultWith(decision.verdict()), decision.choice(), columns, test);
+        withHints(checks.resultWith(decision.verdict()), decision.choice(), columns, test);
     return printer.print(
         name,
         decision.choice(),
         OperationCounts.of(columns),
         Optional.of(columns),
         loaded.omissions(),
-        checkResult.beside(test.results()));
+        checkResult.withJepsenResults(test.results()));
   }
 
   private void requireValues(String name, RecordedHistory history) throws BadArguments {
@@ -113,7 +113,7 @@ record InputCheck(
   }
 
   /** Adds hints to a violation, unless they would not be shown. */
-  private CheckResult hinted(
+  private CheckResult withHints(
       CheckResult result, ChosenChecker choice, Columns columns, JepsenTest test) {
     return printer.showsDetails()
         ? new ViolationHints(columns, choice, test, checkers.options().limits()).addTo(result)
@@ -129,48 +129,54 @@ record InputCheck(
               + info.repeatCommand(folder.path().toString()));
     }
     Workload workload = extensions.workload(info.test());
-    Checker own = RunChecker.of(workload, info.test().workloadOptions());
+    Checker runChecker = RunChecker.of(workload, info.test().workloadOptions());
     boolean isOwnModel =
         checkers.options().overridesRun()
             ? checkers.options().hasOwnModel()
-            : RunChecker.hasOwnModel(own);
+            : RunChecker.hasCustomModel(runChecker);
     LoadedHistory loaded =
-        new HistoryLoader(histories.lenient(), histories.names().forOwnModel(isOwnModel))
+        new HistoryLoader(histories.lenient(), histories.names().forCustomModel(isOwnModel))
             .load(folder.history());
     Columns columns = loaded.columns();
     printer.warn(loaded.warnings());
     String name = folder.path().toString();
     ChosenChecker choice =
         new ChosenChecker(
-            own,
+            runChecker,
             new AssumedModel(workload.name(), null, AssumedModel.Source.RUN),
-            Headline.property(own.name()));
+            Headline.property(runChecker.name()));
     CheckResult checkResult;
-    if (checkers.options().overridesRun() || checkers.options().asksKnossos()) {
+    if (checkers.options().overridesRun() || checkers.options().usesKnossos()) {
       HistoryChecker.Checks checks = new HistoryChecker.Checks(checkers, name, columns);
       AmbiguousModelCheck.Result decision =
           AmbiguousModelCheck.check(
-              checks, columns, checkers.options().checkersForRun(name, columns, own));
+              checks, columns, checkers.options().checkersForRun(name, columns, runChecker));
       choice = decision.choice();
-      checkResult = hinted(checks.resultWith(decision.verdict()), choice, columns, JepsenTest.NONE);
+      checkResult =
+          withHints(checks.resultWith(decision.verdict()), choice, columns, JepsenTest.NONE);
     } else {
-      checkResult = checkers.byMinos(columns, choice.checker());
+      checkResult = checkers.checkWithMinos(columns, choice.checker());
     }
     writeWitness(columns, choice.checker(), checkResult.verdict());
-    Outcome ofRun =
-        VerdictJson.ofRun(folder)
+    Outcome runOutcome =
+        VerdictJson.readRunOutcome(folder)
             .orElseGet(() ->
                 Outcome.aborted(
                     "The run was aborted before its verdict, so it is unknown whether its faults "
                         + "took effect."));
-    CheckResult whole =
+    CheckResult combinedResult =
         checkResult
-            .with(verdict ->
-                HistoryTrustCheck.without(
+            .mapVerdict(verdict ->
+                HistoryTrustCheck.checkSkippedLines(
                     loaded.omissions(), verdict, checkers.options().needsCompletions()))
-            .with(verdict -> ofRun.withHistory(verdict, List.of()).verdict());
+            .mapVerdict(verdict -> runOutcome.withHistory(verdict, List.of()).verdict());
     return printer.print(
-        name, choice, OperationCounts.of(columns), Optional.of(columns), loaded.omissions(), whole);
+        name,
+        choice,
+        OperationCounts.of(columns),
+        Optional.of(columns),
+        loaded.omissions(),
+        combinedResult);
   }
 
   private void writeWitness(Columns columns, Checker checker, Verdict verdict)

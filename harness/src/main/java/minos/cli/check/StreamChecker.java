@@ -11,20 +11,20 @@ import minos.model.Model;
 
 /**
  * Checks operations as they arrive, with the same result as a check of the whole history. Only the
- * whole history shows whether keys initially hold the empty text (see {@link
- * minos.recorded.infer.ModelInference#beginsWithEmptyText}), so a stream of key-values is checked
- * both ways until it shows.
+ * whole history shows whether keys initially hold the empty string (see {@link
+ * minos.recorded.infer.ModelInference#startsWithEmptyString}), so a key-value stream is checked
+ * under both assumptions until that is known.
  */
 final class StreamChecker {
   private static final Set<String> READS = Set.of("get", "read");
 
-  private final LinearizabilityMonitor asAsked;
-  private Optional<LinearizabilityMonitor> asEmptyTexts;
-  private boolean foundEmptyText;
+  private final LinearizabilityMonitor mainMonitor;
+  private Optional<LinearizabilityMonitor> emptyStringMonitor;
+  private boolean hasReadEmptyString;
 
   StreamChecker(Model<?> model, long memoryBytes) {
-    asAsked = LinearizabilityMonitor.ofRecorded(model, memoryBytes);
-    asEmptyTexts =
+    mainMonitor = LinearizabilityMonitor.ofRecorded(model, memoryBytes);
+    emptyStringMonitor =
         model instanceof KeyValue keyValue && keyValue.initial().isEmpty()
             ? Optional.of(LinearizabilityMonitor.ofRecorded(keyValue.startingWith(""), memoryBytes))
             : Optional.empty();
@@ -32,30 +32,32 @@ final class StreamChecker {
 
   /** Adds an operation; returns the first violation once it is certain. */
   Optional<LinearizabilityViolation> add(Op op) {
-    var unused = asAsked.take(op);
-    if (asEmptyTexts.isPresent()) {
-      unused = asEmptyTexts.get().take(op);
-      watchForEmptyText(op);
+    var unused = mainMonitor.accept(op);
+    if (emptyStringMonitor.isPresent()) {
+      unused = emptyStringMonitor.get().accept(op);
+      watchForEmptyString(op);
     }
-    Optional<LinearizabilityViolation> found = asAsked.violation();
-    return asEmptyTexts.isEmpty() ? found : found.flatMap(is -> asEmptyTexts.get().violation());
+    Optional<LinearizabilityViolation> found = mainMonitor.violation();
+    return emptyStringMonitor.isEmpty()
+        ? found
+        : found.flatMap(any -> emptyStringMonitor.get().violation());
   }
 
-  private void watchForEmptyText(Op op) {
+  private void watchForEmptyString(Op op) {
     boolean reads = READS.contains(op.f());
     boolean isResult = op.type() == Op.Type.OK;
     if (reads ? isResult && op.value() == null : "".equals(op.value())) {
-      asEmptyTexts = Optional.empty();
+      emptyStringMonitor = Optional.empty();
     }
-    foundEmptyText |= reads && isResult && "".equals(op.value());
+    hasReadEmptyString |= reads && isResult && "".equals(op.value());
   }
 
-  int objects() {
-    return asAsked.progress().objects();
+  int objectCount() {
+    return mainMonitor.progress().objects();
   }
 
   /** Ends the stream and returns the verdict. */
   Verdict close() {
-    return asEmptyTexts.filter(is -> foundEmptyText).orElse(asAsked).close();
+    return emptyStringMonitor.filter(any -> hasReadEmptyString).orElse(mainMonitor).close();
   }
 }

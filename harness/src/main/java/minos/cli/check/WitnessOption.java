@@ -37,7 +37,7 @@ final class WitnessOption {
   /**
    * Writes the order of each valid object.
    *
-   * @param verdict the checker's
+   * @param verdict the checker's verdict
    * @return messages for the user
    */
   List<String> write(Columns columns, Checker checker, Verdict verdict, TimedCheck check)
@@ -63,7 +63,7 @@ final class WitnessOption {
           objects++;
         } else {
           Object key = columns.keyAt(object);
-          lines.add((key == null ? "" : "key " + key + ": ") + why(validity));
+          lines.add((key == null ? "" : "key " + key + ": ") + whyNoOrder(validity));
         }
       }
     }
@@ -76,7 +76,7 @@ final class WitnessOption {
     return lines;
   }
 
-  private static String why(Validity validity) {
+  private static String whyNoOrder(Validity validity) {
     return switch (validity) {
       case VALID -> "no order found within the limits; raise --check-budget or --check-memory";
       case UNKNOWN -> "no order found: its verdict is unknown";

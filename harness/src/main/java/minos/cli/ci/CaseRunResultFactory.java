@@ -39,6 +39,8 @@ public final class CaseRunResultFactory {
   private CaseRunResultFactory() {}
 
   /**
+   * Returns the result of a run that reached a verdict.
+   *
    * @param results the folder that the run's folder is relative to
    * @param wallNanos real time from start to verdict
    */
@@ -52,13 +54,14 @@ public final class CaseRunResultFactory {
           case UNKNOWN -> CaseRunResult.Ending.UNKNOWN;
           case INVALID -> CaseRunResult.Ending.INVALID;
         },
-        why(report, failure),
+        reasons(report, failure),
         Optional.of(finished.info().repeatCommand(report.folder())),
         Optional.of(relative(results, finished.folder().path())),
-        validity == Validity.INVALID || failure.filter(it -> isCertain(it, finished)).isPresent()
+        validity == Validity.INVALID
+                || failure.filter(it -> isStoreToBlame(it, finished)).isPresent()
             ? Optional.of(finding(finished, store, report, failure))
             : Optional.empty(),
-        SecondOpinion.in(finished.verdict()).map(opinion -> opinion.comparison().label()),
+        SecondOpinion.findIn(finished.verdict()).map(opinion -> opinion.comparison().label()),
         new CaseRunResult.Times(
             WallClock.now(), Duration.ofNanos(wallNanos), Duration.ofNanos(finished.checkNanos())),
         figures(report, finished.faults()),
@@ -67,8 +70,8 @@ public final class CaseRunResultFactory {
 
   /** The result of a run that ended without a verdict. */
   public static CaseRunResult of(Exception failure, long wallNanos) {
-    return CaseRunResult.failed(
-        FaultUnavailableException.caused(failure)
+    return CaseRunResult.withoutVerdict(
+        FaultUnavailableException.isCauseOf(failure)
             ? CaseRunResult.Ending.FAULT_UNAVAILABLE
             : CaseRunResult.Ending.ERROR,
         WallClock.now(),
@@ -76,8 +79,8 @@ public final class CaseRunResultFactory {
         Duration.ofNanos(wallNanos));
   }
 
-  /** Whether it is the store that failed: a slow machine may be why it did not recover in time. */
-  private static boolean isCertain(StoreFailure failure, FinishedRun finished) {
+  /** Whether the store is certainly to blame: a slow machine may explain a late recovery. */
+  private static boolean isStoreToBlame(StoreFailure failure, FinishedRun finished) {
     return failure == StoreFailure.SERVER_FAILED
         || !finished.outcome().isDoubtedBy(RunCheck.OVERLOAD);
   }
@@ -92,15 +95,15 @@ public final class CaseRunResultFactory {
   }
 
   /**
-   * The reasons, and whether an undetected flaw was reached. The first reason begins with the words
-   * of the failure, since CI shows only that.
+   * The reasons, and whether an undetected flaw was reached. The first reason is prefixed with the
+   * kind of failure, since CI shows only that reason.
    */
-  private static List<String> why(RunReport report, Optional<StoreFailure> failure) {
-    List<String> why = new ArrayList<>(report.why());
-    failure.ifPresent(
-        it -> why.set(0, it.words().toUpperCase(Locale.ROOT) + ": " + why.getFirst()));
-    report.undetectedFlaw().ifPresent(words -> why.add("Flaw " + words + "."));
-    return List.copyOf(why);
+  private static List<String> reasons(RunReport report, Optional<StoreFailure> failure) {
+    List<String> reasons = new ArrayList<>(report.reasons());
+    failure.ifPresent(it ->
+        reasons.set(0, it.displayName().toUpperCase(Locale.ROOT) + ": " + reasons.getFirst()));
+    report.undetectedFlaw().ifPresent(words -> reasons.add("Flaw " + words + "."));
+    return List.copyOf(reasons);
   }
 
   private static CaseRunResult.Finding finding(
@@ -111,24 +114,26 @@ public final class CaseRunResultFactory {
     Optional<String> knownBug = finished.info().knownBug().map(KnownBug::toString);
     String anomaly =
         failure
-            .map(StoreFailure::words)
+            .map(StoreFailure::displayName)
             .or(() -> report.contradiction().map(Contradiction::rule))
             .orElse(
                 first.check() == RunCheck.HISTORY
                     ? "not linearizable"
                     : "failed check of " + first.check().label());
-    if (first.kind() != Finding.Kind.CONTRADICTION && first.isIdentified()) {
-      anomaly = first.check() == RunCheck.LOG_REPORTS ? first.kind().words() : anomaly;
-      String words =
+    if (first.kind() != Finding.Kind.CONTRADICTION && first.hasSpecificSignature()) {
+      anomaly = first.check() == RunCheck.LOG_REPORTS ? first.kind().displayName() : anomaly;
+      String detail =
           first.kind() == Finding.Kind.HANG
               ? "in " + String.join(", ", first.signature().frames())
-              : "with " + first.signature().inWords();
+              : "with " + first.signature().describe();
 
       return new CaseRunResult.Finding(
-          anomaly, Paint.harmless(words), fingerprint, Optional.empty(), knownBug, occurrences);
+          anomaly, Paint.harmless(detail), fingerprint, Optional.empty(), knownBug, occurrences);
     }
     anomaly =
-        anomaly.equals(CheckFindings.UNNAMED) ? anomaly + " in " + workload(finished) : anomaly;
+        anomaly.equals(CheckFindings.DEFAULT_ANOMALY)
+            ? anomaly + " in " + workload(finished)
+            : anomaly;
     String circumstances =
         report
             .contradiction()
@@ -146,25 +151,27 @@ public final class CaseRunResultFactory {
 
   private static List<Occurrence> occurrences(FinishedRun finished, String store) {
     Map<Symptom, Occurrence> occurrences = new LinkedHashMap<>();
-    for (Finding found : finished.outcome().distinctFindings()) {
-      if (found.isViolation()
-          || StoreFailure.foundBy(found.check()).map(it -> isCertain(it, finished)).orElse(true)) {
-        Symptom symptom = Symptom.of(found, store, workload(finished));
+    for (Finding finding : finished.outcome().distinctFindings()) {
+      if (finding.isViolation()
+          || StoreFailure.foundBy(finding.check())
+              .map(it -> isStoreToBlame(it, finished))
+              .orElse(true)) {
+        Symptom symptom = Symptom.of(finding, store, workload(finished));
         occurrences.putIfAbsent(
             symptom,
             new Occurrence(
-                symptom, found.sentence(), faultGroups(finished.faults(), seenNanos(found))));
+                symptom, finding.sentence(), faultGroups(finished.faults(), seenNanos(finding))));
       }
     }
     return List.copyOf(occurrences.values());
   }
 
-  /** Later faults cannot have caused it. */
-  private static long seenNanos(Finding found) {
-    return found
+  /** When the finding appeared; later faults cannot have caused it. */
+  private static long seenNanos(Finding finding) {
+    return finding
         .evidence()
         .counterexample()
-        .filter(any -> found.check() == RunCheck.HISTORY)
+        .filter(any -> finding.check() == RunCheck.HISTORY)
         .stream()
         .flatMap(it -> it.core().stream())
         .mapToLong(it -> it.completion().orElse(it.invocation()).time())
@@ -175,8 +182,8 @@ public final class CaseRunResultFactory {
   private static List<String> faultGroups(List<FaultRecord> faults, long untilNanos) {
     return FaultGroups.of(
         faults.stream()
-            .filter(
-                it -> it.appliedNanos() != null && !it.hitNobody() && it.askedNanos() <= untilNanos)
+            .filter(it ->
+                it.appliedNanos() != null && !it.hitNobody() && it.requestedNanos() <= untilNanos)
             .map(FaultRecord::fault));
   }
 
@@ -189,13 +196,13 @@ public final class CaseRunResultFactory {
   }
 
   private static CaseRunResult.Figures figures(RunReport report, List<FaultRecord> faults) {
-    Map<String, Long> recovery = new TreeMap<>();
-    for (FaultPeriod band : report.faultPeriods()) {
+    Map<String, Long> recoveryMillis = new TreeMap<>();
+    for (FaultPeriod period : report.faultPeriods()) {
       report
           .availability()
-          .impactOf(band)
+          .impactOf(period)
           .nanosToFirstOk()
-          .ifPresent(nanos -> recovery.merge(band.family(), nanos / 1_000_000, Math::max));
+          .ifPresent(nanos -> recoveryMillis.merge(period.family(), nanos / 1_000_000, Math::max));
     }
     Map<String, Integer> reached = new TreeMap<>();
     report
@@ -204,14 +211,14 @@ public final class CaseRunResultFactory {
         .depth()
         .situations()
         .forEach((situation, count) -> reached.put(situation.label(), count));
-    Percentiles all = report.statistics().all();
+    Percentiles latencies = report.statistics().overallLatency();
     return new CaseRunResult.Figures(
         report.statistics().ok(),
         report.statistics().fail(),
         report.statistics().info(),
-        all.count() == 0 ? OptionalLong.empty() : OptionalLong.of(all.p99() / 1_000),
+        latencies.count() == 0 ? OptionalLong.empty() : OptionalLong.of(latencies.p99() / 1_000),
         faults(faults),
-        recovery,
+        recoveryMillis,
         faultGroups(faults, Long.MAX_VALUE),
         reached);
   }
@@ -225,7 +232,7 @@ public final class CaseRunResultFactory {
       return RunReportWriter.write(finished);
     }
     RunReport report = RunReportWriter.writeFigures(finished);
-    finished.folder().keepSummary();
+    finished.folder().deleteAllButSummary();
     return report;
   }
 }

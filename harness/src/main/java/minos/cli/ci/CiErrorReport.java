@@ -25,28 +25,30 @@ public record CiErrorReport(Optional<Path> junitXml, Optional<Path> report) {
   public static CiErrorReport of(List<String> arguments) {
     return arguments.isEmpty() || !COMMANDS.contains(arguments.getFirst())
         ? new CiErrorReport(Optional.empty(), Optional.empty())
-        : new CiErrorReport(value(arguments, "--junit-xml"), value(arguments, "--report"));
+        : new CiErrorReport(
+            pathOption(arguments, "--junit-xml"), pathOption(arguments, "--report"));
   }
 
   /** Writes this error as a single test case, which CI systems show as failed. */
-  public void write(String why) throws FileAccessException {
+  public void write(String message) throws FileAccessException {
     if (report.isPresent()) {
       new CiReportFolder(report.get()).clear();
-      CiReportOptions.write(report.get().resolve(CiReportFolder.JUNIT_XML), JUnitXml.error(why));
+      CiReportOptions.write(
+          report.get().resolve(CiReportFolder.JUNIT_XML), JUnitXml.error(message));
     }
     if (junitXml.isPresent()) {
-      CiReportOptions.write(junitXml.get(), JUnitXml.error(why));
+      CiReportOptions.write(junitXml.get(), JUnitXml.error(message));
     }
   }
 
-  private static Optional<Path> value(List<String> arguments, String option) {
+  private static Optional<Path> pathOption(List<String> arguments, String option) {
     Optional<String> text = Optional.empty();
     for (int i = 0; i < arguments.size(); i++) {
-      String word = arguments.get(i);
-      if (word.equals(option) && i + 1 < arguments.size()) {
+      String argument = arguments.get(i);
+      if (argument.equals(option) && i + 1 < arguments.size()) {
         text = Optional.of(arguments.get(i + 1));
-      } else if (word.startsWith(option + "=")) {
-        text = Optional.of(word.substring(option.length() + 1));
+      } else if (argument.startsWith(option + "=")) {
+        text = Optional.of(argument.substring(option.length() + 1));
       }
     }
     try {

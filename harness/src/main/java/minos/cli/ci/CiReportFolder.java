@@ -51,19 +51,21 @@ public record CiReportFolder(Path path) {
         Files.deleteIfExists(path.resolve(name));
       }
     } catch (IOException e) {
-      throw FileAccessException.writingNamed(path, e);
+      throw FileAccessException.writingUserFile(path, e);
     }
   }
 
   /**
+   * Replaces the folder's reports, and copies the failed runs into it.
+   *
    * @param results the folder of the runs
    */
   void write(SuiteReport report, Path results) throws FileAccessException {
     clear();
-    FileAccessException.writeNamedOrThrow(path, Files::createDirectories);
+    FileAccessException.writeUserFileOrThrow(path, Files::createDirectories);
     writeReports(new RunFolder(path), report, RUNS + "/");
     List<String> failed =
-        report.bad().stream()
+        report.casesFailingSuite().stream()
             .sorted(Comparator.comparing(CaseReport::status))
             .flatMap(each -> each.folder().stream())
             .limit(RUNS_MAX)
@@ -74,6 +76,8 @@ public record CiReportFolder(Path path) {
   }
 
   /**
+   * Writes the JSON, JUnit, HTML and Markdown reports.
+   *
    * @param runs see {@link HtmlSummary#of}
    */
   public static void writeReports(RunFolder folder, SuiteReport report, String runs)
@@ -93,7 +97,8 @@ public record CiReportFolder(Path path) {
     if (!Files.isDirectory(from)) {
       return;
     }
-    // CI publishes this folder, and a core dump has the tokens in the environment of its server.
+    // Skip the data folder: CI publishes the copy, and a core dump contains the tokens from its
+    // server's environment.
     Path data = new RunFolder(from).data();
     try (Stream<Path> files = Files.walk(from)) {
       for (Path file : files.filter(it -> !it.startsWith(data)).toList()) {
@@ -108,7 +113,7 @@ public record CiReportFolder(Path path) {
       throw new FileAccessException(
           e.getFile() + " exists already; name a new folder, such as --results merged");
     } catch (IOException e) {
-      throw FileAccessException.writingNamed(to, e);
+      throw FileAccessException.writingUserFile(to, e);
     }
   }
 }

@@ -60,7 +60,7 @@ public final class CiReportOptions {
     new CiErrorReport(Optional.ofNullable(junitXml), Optional.ofNullable(this.report))
         .write("Minos was stopped before it reached a verdict: killed, or out of time.");
     for (Path file : Stream.of(markdown, json).filter(Objects::nonNull).toList()) {
-      FileAccessException.writeNamedOrThrow(file, Files::deleteIfExists);
+      FileAccessException.writeUserFileOrThrow(file, Files::deleteIfExists);
     }
   }
 
@@ -106,7 +106,7 @@ public final class CiReportOptions {
       }
       Files.writeString(file, content, options);
     } catch (IOException e) {
-      throw FileAccessException.writingNamed(file, e);
+      throw FileAccessException.writingUserFile(file, e);
     }
   }
 }

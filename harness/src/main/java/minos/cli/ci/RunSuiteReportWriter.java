@@ -34,6 +34,8 @@ public final class RunSuiteReportWriter {
   private final List<CaseReport> cases = new ArrayList<>();
 
   /**
+   * Starts an empty report.
+   *
    * @param store the name of the store in reports
    */
   public RunSuiteReportWriter(String store) {
@@ -45,23 +47,25 @@ public final class RunSuiteReportWriter {
   }
 
   public void add(Test test, boolean failFast, Limits limits, CaseRunResult attempt) {
-    SuiteCase one = asCase(RepeatCommandBuilder.options(test, failFast, limits));
+    SuiteCase suiteCase = asCase(RepeatCommandBuilder.options(test, failFast, limits));
     LocalDate today = LocalDate.ofInstant(started, ZoneOffset.UTC);
-    cases.add(CaseReport.of(one.withStoreName(store), List.of(attempt), List.of(), today));
+    cases.add(CaseReport.of(suiteCase.withStoreName(store), List.of(attempt), List.of(), today));
   }
 
   /**
-   * @param asked the number of runs that were requested
+   * Returns the report of the runs added so far.
+   *
+   * @param requestedRuns the number of runs that were requested
    */
-  public SuiteReport report(int asked, Duration wall) {
+  public SuiteReport report(int requestedRuns, Duration wallTime) {
     List<String> findings =
-        cases.size() == asked
+        cases.size() == requestedRuns
             ? List.of()
-            : List.of("Stopped after " + cases.size() + " of " + asked + " runs.");
+            : List.of("Stopped after " + cases.size() + " of " + requestedRuns + " runs.");
     return new SuiteReport(
         new SuiteReport.Request(NAME, "", "", Optional.empty(), Optional.empty(), Optional.empty()),
         started,
-        wall,
+        wallTime,
         true,
         versions(),
         findings,
@@ -70,7 +74,7 @@ public final class RunSuiteReportWriter {
   }
 
   public static Map<String, String> versions() {
-    return JsonTrees.textFields(JsonTrees.tree(SoftwareVersions.current()));
+    return JsonTrees.stringFields(JsonTrees.tree(SoftwareVersions.current()));
   }
 
   private static SuiteCase asCase(Map<String, String> options) {

@@ -13,7 +13,7 @@ import minos.results.FileAccessException;
 import minos.results.runs.RunIndex;
 import minos.results.runs.RunPruner;
 import minos.results.runs.RunPruner.Limits;
-import minos.results.runs.RunPruner.Removed;
+import minos.results.runs.RunPruner.Removal;
 import minos.results.runs.RunSummary;
 import minos.run.MemorySize;
 import minos.time.WallClock;
@@ -48,7 +48,7 @@ public final class CleanCommand implements Callable<Integer> {
   @Parameters(
       paramLabel = "WORD",
       description = "Remove only runs that match, as in minos results (default: all).")
-  private List<String> words = new ArrayList<>();
+  private List<String> searchTerms = new ArrayList<>();
 
   @Option(
       names = "--older-than",
@@ -76,13 +76,14 @@ public final class CleanCommand implements Callable<Integer> {
     Instant now = WallClock.now();
     Limits limits = limits(now);
     List<RunSummary> all = new RunIndex(results.folder()).runs();
-    RunPruner cleaning = new RunPruner(results.folder(), now);
-    List<Removed> removed = cleaning.choose(all, ResultsCommand.query(words, "").of(all), limits);
+    RunPruner pruner = new RunPruner(results.folder(), now);
+    List<Removal> removed =
+        pruner.choose(all, ResultsCommand.query(searchTerms, "").select(all), limits);
     if (dryRun) {
       removed.forEach(
           each -> console.say(each.run().path() + "  " + each.run().outcome().verdict()));
     } else {
-      cleaning.remove(removed);
+      pruner.remove(removed);
     }
     console.say(
         "%s %,d of %,d runs in %s (%,.1f MB)"
@@ -91,7 +92,7 @@ public final class CleanCommand implements Callable<Integer> {
                 removed.size(),
                 all.size(),
                 results.folder(),
-                removed.stream().mapToLong(Removed::bytes).sum() / BYTES_PER_MEGABYTE));
+                removed.stream().mapToLong(Removal::bytes).sum() / BYTES_PER_MEGABYTE));
     return ExitCode.VALID;
   }
 

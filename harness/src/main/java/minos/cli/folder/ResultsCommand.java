@@ -41,7 +41,7 @@ public final class ResultsCommand implements Callable<Integer> {
   private final Console console;
 
   @Parameters(paramLabel = "WORD", description = "Show only runs that match.")
-  private List<String> words = new ArrayList<>();
+  private List<String> searchTerms = new ArrayList<>();
 
   @Option(
       names = "--sort",
@@ -72,41 +72,42 @@ public final class ResultsCommand implements Callable<Integer> {
   @Override
   public Integer call() throws BadArguments, FileAccessException {
     List<RunSummary> all = new RunIndex(results.folder()).runs();
-    List<RunSummary> fitting = query(words, sort).of(all);
-    List<RunSummary> shown = limit <= 0 ? fitting : fitting.stream().limit(limit).toList();
+    List<RunSummary> matching = query(searchTerms, sort).select(all);
+    List<RunSummary> shown = limit <= 0 ? matching : matching.stream().limit(limit).toList();
     if (json) {
       shown.forEach(run -> console.say(RunTable.json(run)));
       return ExitCode.VALID;
     }
     Paint paint = console.paint();
     RunTable.of(shown, paint, console.columns()).forEach(console::say);
-    console.say(sum(all, fitting, shown));
+    console.say(summaryLine(all, matching, shown));
     return ExitCode.VALID;
   }
 
   /** Parses the filter words of a command line. */
-  static RunQuery query(List<String> words, String sort) throws BadArguments {
-    return ArgumentChecks.parsed("", () -> RunQuery.parse(String.join(" ", words), sort));
+  static RunQuery query(List<String> searchTerms, String sort) throws BadArguments {
+    return ArgumentChecks.parsed("", () -> RunQuery.parse(String.join(" ", searchTerms), sort));
   }
 
-  private String sum(List<RunSummary> all, List<RunSummary> fitting, List<RunSummary> shown) {
+  private String summaryLine(
+      List<RunSummary> all, List<RunSummary> matching, List<RunSummary> shown) {
     if (all.isEmpty()) {
       return "no runs in " + results.folder() + " yet; start one with: minos run";
     }
-    String runs = "%,d of %,d runs in %s".formatted(fitting.size(), all.size(), results.folder());
+    String runs = "%,d of %,d runs in %s".formatted(matching.size(), all.size(), results.folder());
     String counts =
         ": %,d valid, %,d invalid, %,d unknown, %,d unfinished"
             .formatted(
-                count(fitting, "valid"),
-                count(fitting, "invalid"),
-                count(fitting, "unknown"),
-                count(fitting, RunSummary.UNFINISHED));
-    long unreadable = count(fitting, RunSummary.UNREADABLE);
-    int more = fitting.size() - shown.size();
+                count(matching, "valid"),
+                count(matching, "invalid"),
+                count(matching, "unknown"),
+                count(matching, RunSummary.UNFINISHED));
+    long unreadable = count(matching, RunSummary.UNREADABLE);
+    int omitted = matching.size() - shown.size();
     return runs
         + counts
         + (unreadable == 0 ? "" : ", %,d unreadable".formatted(unreadable))
-        + (more == 0 ? "" : "; %,d more: --limit 0".formatted(more));
+        + (omitted == 0 ? "" : "; %,d more: --limit 0".formatted(omitted));
   }
 
   private static long count(List<RunSummary> runs, String verdict) {

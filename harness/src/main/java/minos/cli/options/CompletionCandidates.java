@@ -81,7 +81,7 @@ public interface CompletionCandidates extends Iterable<String> {
   final class Consistencies implements CompletionCandidates {
     @Override
     public Stream<String> names() {
-      return InstalledExtensions.consistencies().keySet().stream();
+      return InstalledExtensions.consistencyModels().keySet().stream();
     }
   }
 

@@ -7,35 +7,36 @@ import java.nio.file.LinkOption;
 import java.nio.file.Path;
 
 /**
- * The results folder if the user names none: the usual one, or a temporary folder of this user if
- * the usual one is not writable.
+ * The results folder if the user names none: the standard folder, or a per-user temporary folder if
+ * the standard one is not writable.
  *
- * @param usual {@code results} in the current folder, or the folder that the launcher sets
- * @param temporary the same for all commands of a user, so that they find each other's runs
+ * @param standard {@code results} in the current folder, or the folder that the launcher sets
+ * @param temporary the fallback; the same for all commands of a user, so that they find each
+ *     other's runs
  */
-record DefaultResultsFolder(Path usual, Path temporary) {
+record DefaultResultsFolder(Path standard, Path temporary) {
 
-  static DefaultResultsFolder of(String usual, Path temporaryFiles, String user) {
+  static DefaultResultsFolder of(String standard, Path temporaryFiles, String user) {
     return new DefaultResultsFolder(
-        Path.of(usual),
+        Path.of(standard),
         temporaryFiles.resolve("minos-results-" + user.replaceAll("[^A-Za-z0-9_.-]", "_")));
   }
 
   /** The folder to read runs from. */
-  Path toRead() {
-    return !isWritable(usual) && Files.isDirectory(temporary) ? temporary : usual;
+  Path forReading() {
+    return !isWritable(standard) && Files.isDirectory(temporary) ? temporary : standard;
   }
 
   /** The folder to write runs to; creates the temporary folder if needed. */
-  Path toWrite() {
-    if (isWritable(usual)) {
-      return usual;
+  Path prepareForWriting() {
+    if (isWritable(standard)) {
+      return standard;
     }
     try {
       if (!Files.exists(temporary, LinkOption.NOFOLLOW_LINKS)) {
         Files.createDirectory(temporary);
       }
-      return isOurs(temporary) ? temporary : Files.createTempDirectory("minos-results-");
+      return isOwnedByUser(temporary) ? temporary : Files.createTempDirectory("minos-results-");
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
@@ -54,15 +55,15 @@ record DefaultResultsFolder(Path usual, Path temporary) {
    * Whether the folder belongs to this user: anybody could have created it in the shared temporary
    * folder.
    */
-  private static boolean isOurs(Path folder) throws IOException {
+  private static boolean isOwnedByUser(Path folder) throws IOException {
     if (!Files.isDirectory(folder, LinkOption.NOFOLLOW_LINKS) || !Files.isWritable(folder)) {
       return false;
     }
-    Path mine = Files.createTempFile(folder, "owner", "");
+    Path probeFile = Files.createTempFile(folder, "owner", "");
     try {
-      return Files.getOwner(mine).equals(Files.getOwner(folder));
+      return Files.getOwner(probeFile).equals(Files.getOwner(folder));
     } finally {
-      Files.delete(mine);
+      Files.delete(probeFile);
     }
   }
 }

@@ -29,10 +29,16 @@ public final class FaultOptions {
   private FaultOptions() {}
 
   /**
-   * @param lacks capabilities that are missing where the nodes run, and why
+   * Builds and validates the fault selection.
+   *
+   * @param missingCapabilities the capabilities that are missing where the nodes run, each with its
+   *     reason
    */
   static FaultSelection selection(
-      RunDescription options, SystemUnderTest system, int nodes, Map<Capability, String> lacks)
+      RunDescription options,
+      SystemUnderTest system,
+      int nodes,
+      Map<Capability, String> missingCapabilities)
       throws BadArguments {
     FaultTiming timing = options.faultTiming();
     BadArguments.unless(
@@ -42,44 +48,54 @@ public final class FaultOptions {
         !options.has(FAULT_SCRIPT) || timing.equals(FaultTiming.DEFAULT),
         "--fault-script already contains the time of each fault; drop --fault-schedule and "
             + "--fault-interval");
-    String asked = options.find(FAULTS).or(system::faults).orElse(options.get(FAULTS));
-    List<String> own = ownFaults(timing, options.has(FAULTS));
+    String requestedFaults = options.find(FAULTS).or(system::faults).orElse(options.get(FAULTS));
+    List<String> scheduleFaults = faultsOfSchedule(timing, options.has(FAULTS));
     FaultSelection selection =
-        FaultSelection.from(options).of(own.isEmpty() ? NamedFaults.names(asked) : own);
+        FaultSelection.from(options)
+            .withNames(
+                scheduleFaults.isEmpty() ? NamedFaults.names(requestedFaults) : scheduleFaults);
     if (options.has(FAULT_SCRIPT)) {
-      selection = selection.scripted(Optional.of(script(options.get(FAULT_SCRIPT), system, nodes)));
+      selection =
+          selection.withScript(Optional.of(script(options.get(FAULT_SCRIPT), system, nodes)));
     }
-    requirePossible(selection, FaultSupport.of(system, nodes, lacks), source(options, asked, own));
+    requirePossible(
+        selection,
+        FaultSupport.of(system, nodes, missingCapabilities),
+        source(options, requestedFaults, scheduleFaults));
     return selection;
   }
 
-  /** Where the faults come from, in the words of the user. */
-  private static String source(RunDescription options, String asked, List<String> ofSchedule) {
+  /** The option that selected the faults, for error messages. */
+  private static String source(
+      RunDescription options, String requestedFaults, List<String> scheduleFaults) {
     if (options.has(FAULT_SCRIPT)) {
       return "--fault-script " + options.get(FAULT_SCRIPT);
     }
-    if (!ofSchedule.isEmpty()) {
+    if (!scheduleFaults.isEmpty()) {
       return "--fault-schedule " + options.faultTiming().pattern().label();
     }
-    return "--faults " + asked + (options.has(FAULTS) ? "" : " (the default)");
+    return "--faults " + requestedFaults + (options.has(FAULTS) ? "" : " (the default)");
   }
 
   /**
    * The faults that a schedule picks itself; usually none.
    *
-   * @param areChosen whether the user chose faults, which such a schedule refuses
+   * @param userChoseFaults whether the user chose faults, which such a schedule refuses
    */
-  public static List<String> ownFaults(FaultTiming timing, boolean areChosen) throws BadArguments {
-    List<String> own = timing.pattern().faults();
+  public static List<String> faultsOfSchedule(FaultTiming timing, boolean userChoseFaults)
+      throws BadArguments {
+    List<String> scheduleFaults = timing.pattern().faults();
     BadArguments.unless(
-        !areChosen || own.isEmpty(),
+        !userChoseFaults || scheduleFaults.isEmpty(),
         "--fault-schedule %s picks its own faults (%s); drop --faults"
-            .formatted(timing.pattern().label(), String.join(", ", own)));
-    return own;
+            .formatted(timing.pattern().label(), String.join(", ", scheduleFaults)));
+    return scheduleFaults;
   }
 
   /**
-   * @param source of the faults, with which the message begins
+   * Rejects a selection that is unsupported or conflicts with its schedule.
+   *
+   * @param source the option that selected the faults, as a prefix for the error message
    */
   public static void requirePossible(FaultSelection selection, FaultSupport support, String source)
       throws BadArguments {
@@ -94,7 +110,7 @@ public final class FaultOptions {
   static Optional<Scenario> scenario(RunDescription options) throws BadArguments {
     try {
       return options.has(FAULT_SCRIPT) && !options.has(FAULTS)
-          ? Scenario.in(options.get(FAULT_SCRIPT))
+          ? Scenario.readFile(options.get(FAULT_SCRIPT))
           : Optional.empty();
     } catch (FileAccessException e) {
       throw new BadArguments("--fault-script: " + e.getMessage());
@@ -112,22 +128,27 @@ public final class FaultOptions {
     }
   }
 
-  /** How long a run lasts without {@code --time}; a fault script may need more than is usual. */
-  static Duration time(RunDescription options, Optional<FaultScript> script, Duration usual)
+  /**
+   * How long a run lasts without {@code --time}; a fault script may need longer than the default.
+   */
+  static Duration time(RunDescription options, Optional<FaultScript> script, Duration defaultTime)
       throws BadArguments {
     try {
-      boolean isWritten =
+      boolean isHandWritten =
           script.isPresent()
               && options.has(FAULT_SCRIPT)
               && !FaultsJson.isRecorded(options.get(FAULT_SCRIPT));
-      return script.map(it -> isWritten ? it.timeAsWritten(usual) : it.time(usual)).orElse(usual);
+      return script
+          .map(it -> isHandWritten ? it.timeAsWritten(defaultTime) : it.time(defaultTime))
+          .orElse(defaultTime);
     } catch (FileAccessException e) {
       throw new BadArguments("--fault-script: " + e.getMessage());
     }
   }
 
   /** A warning about keys in the fault script that have no effect. */
-  public static Optional<String> ignoredKeys(RunDescription options) throws FileAccessException {
+  public static Optional<String> ignoredKeysWarning(RunDescription options)
+      throws FileAccessException {
     List<String> keys =
         options.has(FAULT_SCRIPT) ? FaultsJson.ignoredKeys(options.get(FAULT_SCRIPT)) : List.of();
     return keys.isEmpty()

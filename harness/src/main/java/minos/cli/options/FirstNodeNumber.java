@@ -22,25 +22,25 @@ public final class FirstNodeNumber {
    *
    * @throws BadArguments if a fault names a node that does not exist either way
    */
-  public static int first(SystemUnderTest tested, int nodes, FaultSelection faults)
+  public static int first(SystemUnderTest system, int nodes, FaultSelection faults)
       throws BadArguments {
-    Set<String> named = named(faults);
-    List<String> names = Deployment.nodeNames(tested.firstNode(), nodes);
-    if (names.containsAll(named)) {
-      return tested.firstNode();
+    Set<String> referencedNodes = referencedNodes(faults);
+    List<String> names = Deployment.nodeNames(system.firstNode(), nodes);
+    if (names.containsAll(referencedNodes)) {
+      return system.firstNode();
     }
     BadArguments.unless(
-        Deployment.nodeNames(nodes).containsAll(named),
+        Deployment.nodeNames(nodes).containsAll(referencedNodes),
         "a fault names %s, but the nodes are %s"
-            .formatted(String.join(" and ", named), String.join(", ", names)));
+            .formatted(String.join(" and ", referencedNodes), String.join(", ", names)));
     return 1;
   }
 
-  private static Set<String> named(FaultSelection faults) {
+  private static Set<String> referencedNodes(FaultSelection faults) {
     Stream<Fault> all =
         faults.script().isPresent()
             ? faults.script().get().entries().stream().map(FaultScript.Entry::fault)
-            : faults.names().stream().flatMap(kind -> Fault.recorded(kind).stream());
-    return all.flatMap(fault -> fault.named().stream()).collect(Collectors.toSet());
+            : faults.names().stream().flatMap(kind -> Fault.fromRecordedLabel(kind).stream());
+    return all.flatMap(fault -> fault.namedNodes().stream()).collect(Collectors.toSet());
   }
 }

@@ -21,11 +21,11 @@ public final class HistoryFieldsOption {
               + " call=FIELD,return=FIELD, each record is a whole operation with its times.")
   private @Nullable String fields;
 
-  /** Returns the field names that the user chose, or the usual ones. */
+  /** Returns the field names that the user chose, or the defaults. */
   public FieldNames names() throws BadArguments {
     String given = fields;
     return given == null
-        ? FieldNames.USUAL
+        ? FieldNames.DEFAULT
         : ArgumentChecks.parsed("--fields " + given + ": ", () -> FieldNames.parse(given));
   }
 }

@@ -10,12 +10,15 @@ import minos.run.RunOptions;
 
 /** Checks the value of {@code --hosts}. */
 public final class HostsOption {
-  /** A destination of ssh, which must not look like an option, and perhaps an address. */
+  /**
+   * An ssh destination, which must not look like an option, optionally followed by an address:
+   * {@code admin@db1=10.0.0.1}.
+   */
   private static final Pattern HOST = Pattern.compile("\\w[\\w.@-]*(=\\d{1,3}(\\.\\d{1,3}){3})?");
 
   private HostsOption() {}
 
-  /** The machines, each of which is well-formed and named once. */
+  /** Returns all hosts, after checking that each is well-formed and listed once. */
   public static List<String> all(RunDescription options) throws BadArguments {
     List<String> hosts = options.get(RunOptions.HOSTS);
     for (String host : hosts) {
@@ -32,7 +35,7 @@ public final class HostsOption {
     return hosts;
   }
 
-  /** The machines for a cluster; none in other worlds. */
+  /** Returns one host for each node; none if the world needs no hosts. */
   public static List<String> of(RunDescription options, World world, int nodes)
       throws BadArguments {
     int count = options.get(RunOptions.HOSTS).size();

@@ -13,9 +13,9 @@ import picocli.CommandLine.Option;
 /** Options that locate Knossos, which is not part of Minos. */
 public final class KnossosOptions {
   /** System property that the launcher sets if the build included Knossos. */
-  private static final String BUILT = "minos.knossos.cp";
+  private static final String CLASS_PATH_PROPERTY = "minos.knossos.cp";
 
-  private static final String VARIABLE = "MINOS_KNOSSOS_CP";
+  private static final String CLASS_PATH_VARIABLE = "MINOS_KNOSSOS_CP";
 
   @Option(
       names = "--knossos-cp",
@@ -39,30 +39,31 @@ public final class KnossosOptions {
       knossos.start();
       return knossos;
     } catch (KnossosMissingException e) {
-      throw missing(e);
+      throw notInstalledError(e);
     }
   }
 
   /** Converts the exception to an error that also tells the user how to install Knossos. */
-  public static BadArguments missing(KnossosMissingException why) {
-    return new BadArguments(why.getMessage() + "; " + advice());
+  public static BadArguments notInstalledError(KnossosMissingException cause) {
+    return new BadArguments(cause.getMessage() + "; " + advice());
   }
 
   private static String advice() {
     return "fetch it with "
         + MinosCommandName.get()
         + " doctor --fix, or name a class path with Knossos and Clojure in --knossos-cp or "
-        + VARIABLE;
+        + CLASS_PATH_VARIABLE;
   }
 
   /**
-   * The class path that the user chose, otherwise that of the build, otherwise that of the {@link
+   * Returns the class path from the user, else from the build, else from the {@link
    * KnossosInstaller}.
    */
   String classPath(Map<String, String> environment) throws BadArguments {
     String chosen =
         classPath.isEmpty()
-            ? environment.getOrDefault(VARIABLE, System.getProperty(BUILT, ""))
+            ? environment.getOrDefault(
+                CLASS_PATH_VARIABLE, System.getProperty(CLASS_PATH_PROPERTY, ""))
             : classPath;
     if (!chosen.isEmpty()) {
       return chosen;

@@ -14,7 +14,7 @@ public final class OptionConverters {
   private OptionConverters() {}
 
   /** Registers the converters. */
-  public static CommandLine readBy(CommandLine line) {
+  public static CommandLine register(CommandLine line) {
     return line.registerConverter(Duration.class, keepingMessage(Durations::parse))
         .registerConverter(MemorySize.class, keepingMessage(MemorySize::parse))
         .registerConverter(Latency.class, keepingMessage(Latency::parse))

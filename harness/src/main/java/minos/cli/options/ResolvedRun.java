@@ -40,8 +40,8 @@ import minos.run.Workload;
 import minos.run.WorkloadSettings;
 
 /**
- * The description of a run with its system and workload, and with their defaults. It has no mistake
- * that is known before the world is.
+ * The description of a run with its system and workload, and with their defaults applied. It has
+ * passed all validation that does not depend on the world.
  */
 public record ResolvedRun(
     RunDescription options,
@@ -52,31 +52,39 @@ public record ResolvedRun(
   private static final int NODES_MAX = 99;
 
   /** Resolves the options that the user gave. */
-  public static ResolvedRun of(RunDescription given, InstalledExtensions extensions)
+  public static ResolvedRun of(RunDescription userOptions, InstalledExtensions extensions)
       throws BadArguments {
-    RunDescription all = FaultOptions.scenario(given).map(it -> it.options(given)).orElse(given);
-    return of(given, extensions.system(all.get(SYSTEM), words(all.get(PROGRAM))), extensions);
+    RunDescription all =
+        FaultOptions.scenario(userOptions).map(it -> it.options(userOptions)).orElse(userOptions);
+    return of(
+        userOptions,
+        extensions.system(all.get(SYSTEM), splitCommand(all.get(PROGRAM))),
+        extensions);
   }
 
   /**
-   * @param named the system that the options name, with the user's program
+   * Resolves the options for a system that is already loaded.
+   *
+   * @param baseSystem the system that the options name, with the user's program
    */
   public static ResolvedRun of(
-      RunDescription given, SystemUnderTest named, InstalledExtensions extensions)
+      RunDescription userOptions, SystemUnderTest baseSystem, InstalledExtensions extensions)
       throws BadArguments {
-    Optional<Scenario> scenario = FaultOptions.scenario(given);
+    Optional<Scenario> scenario = FaultOptions.scenario(userOptions);
     RunDescription options =
         SystemDefaults.withOptionsOf(
-            named,
-            scenario.map(it -> it.options(given).withDefault(FAIL_FAST, true)).orElse(given));
+            baseSystem,
+            scenario
+                .map(it -> it.options(userOptions).withDefault(FAIL_FAST, true))
+                .orElse(userOptions));
     requireInRange(options);
-    SystemUnderTest system = InstalledExtensions.chosen(named, options.storeChoices());
-    String wanted = options.find(WORKLOAD).or(system::workload).orElse(options.get(WORKLOAD));
-    Workload workload = extensions.workload(wanted, system);
+    SystemUnderTest system = InstalledExtensions.applyChoices(baseSystem, options.storeChoices());
+    String workloadName = options.find(WORKLOAD).or(system::workload).orElse(options.get(WORKLOAD));
+    Workload workload = extensions.workload(workloadName, system);
     ResolvedRun run =
         new ResolvedRun(
             SystemDefaults.withLoadFor(
-                system, workload, options.with(SYSTEM, system.name()).with(WORKLOAD, wanted)),
+                system, workload, options.with(SYSTEM, system.name()).with(WORKLOAD, workloadName)),
             system,
             workload,
             SystemDefaults.nodes(system, options),
@@ -90,9 +98,9 @@ public record ResolvedRun(
     return run;
   }
 
-  /** Parses options that are text by name, as in a suite. */
-  public static RunDescription parse(Map<String, String> texts) throws BadArguments {
-    return ArgumentChecks.parsed("", () -> RunDescription.parse(texts));
+  /** Parses options from a map of names to strings, as in a suite. */
+  public static RunDescription parse(Map<String, String> values) throws BadArguments {
+    return ArgumentChecks.parsed("", () -> RunDescription.parse(values));
   }
 
   static void requireInRange(RunDescription options) throws BadArguments {
@@ -107,10 +115,10 @@ public record ResolvedRun(
         nodes >= system.minNodes(),
         "--nodes %d: %s needs at least %d nodes"
             .formatted(nodes, system.name(), system.minNodes()));
-    int defined = system.definedNodes().orElse(NODES_MAX);
+    int definedNodes = system.definedNodes().orElse(NODES_MAX);
     BadArguments.unless(
-        nodes <= defined,
-        "--nodes %d: the program defines only %d; drop --nodes".formatted(nodes, defined));
+        nodes <= definedNodes,
+        "--nodes %d: the program defines only %d; drop --nodes".formatted(nodes, definedNodes));
   }
 
   private void requireSupport() throws BadArguments {
@@ -166,7 +174,7 @@ public record ResolvedRun(
     Test test = Test.of(options.with(IN, world).with(SEED, seed).with(NODES, Map.of("", nodes)));
     Deployment deployment =
         test.deployment()
-            .running(words(options.get(PROGRAM)))
+            .running(splitCommand(options.get(PROGRAM)))
             .numberedFrom(FirstNodeNumber.first(system, nodes, selection))
             .of(system)
             .on(HostsOption.of(options, world, nodes));
@@ -174,15 +182,17 @@ public record ResolvedRun(
         system.isolation().flatMap(Isolation::named).orElse(Isolation.STRICT_SERIALIZABLE);
     Duration time =
         options.find(TIME).orElse(FaultOptions.time(options, selection.script(), test.time()));
-    Test whole =
+    Test resolvedTest =
         test.with(deployment)
-            .with(test.clients().promising(promised))
+            .with(test.clients().withIsolation(promised))
             .with(selection)
             .withTime(time);
-    return scenario.map(it -> it.completed(whole)).orElse(whole);
+    return scenario.map(it -> it.completeTest(resolvedTest)).orElse(resolvedTest);
   }
 
   /**
+   * Creates the request to run the test in a world.
+   *
    * @param results the folder of all runs
    */
   public RunRequest request(World world, long seed, Path results) throws BadArguments {
@@ -193,7 +203,7 @@ public record ResolvedRun(
   }
 
   /** Splits the value of {@code --program}, unless all of it is the name of a file. */
-  public static List<String> words(String program) throws BadArguments {
+  public static List<String> splitCommand(String program) throws BadArguments {
     if (new File(program).isFile()) {
       return List.of(program);
     }

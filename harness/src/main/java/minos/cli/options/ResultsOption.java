@@ -16,45 +16,45 @@ public final class ResultsOption {
       description =
           "Folder of recorded runs (default: $MINOS_RESULTS, else ./results; in a clone of"
               + " Minos, the results folder of the clone if there is no ./results).")
-  private @Nullable Path given;
+  private @Nullable Path optionValue;
 
   /** The folder to read runs from. */
   public Path folder() {
-    return chosen().orElseGet(() -> usual().toRead());
+    return explicitFolder().orElseGet(() -> defaultFolder().forReading());
   }
 
   /**
    * Prepares the folder for new runs: falls back to a temporary folder, with a message, if the user
-   * chose none and the usual one is not writable.
+   * chose none and the default is not writable.
    */
   public void prepare(Console console) throws FileAccessException {
-    if (chosen().isPresent()) {
+    if (explicitFolder().isPresent()) {
       return;
     }
-    DefaultResultsFolder folders = usual();
+    DefaultResultsFolder folders = defaultFolder();
     try {
-      given = folders.toWrite();
+      optionValue = folders.prepareForWriting();
     } catch (UncheckedIOException e) {
       throw new FileAccessException(
           "cannot write to %s or to a temporary folder (%s); choose a folder with --results"
-              .formatted(folders.usual().toAbsolutePath(), e.getCause()));
+              .formatted(folders.standard().toAbsolutePath(), e.getCause()));
     }
-    if (!folders.usual().equals(given)) {
+    if (!folders.standard().equals(optionValue)) {
       console.complain(
           "cannot write to %s; results go to %s (choose another folder with --results or MINOS_RESULTS)"
-              .formatted(folders.usual().toAbsolutePath(), given));
+              .formatted(folders.standard().toAbsolutePath(), optionValue));
     }
   }
 
-  private Optional<Path> chosen() {
-    return Optional.ofNullable(given)
+  private Optional<Path> explicitFolder() {
+    return Optional.ofNullable(optionValue)
         .or(() ->
             Optional.ofNullable(System.getenv("MINOS_RESULTS"))
                 .filter(folder -> !folder.isEmpty())
                 .map(Path::of));
   }
 
-  private static DefaultResultsFolder usual() {
+  private static DefaultResultsFolder defaultFolder() {
     return DefaultResultsFolder.of(
         System.getProperty("minos.results", "results"),
         Path.of(System.getProperty("java.io.tmpdir")),

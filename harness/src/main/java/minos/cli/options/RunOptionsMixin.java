@@ -47,9 +47,10 @@ public final class RunOptionsMixin {
   public RunDescription values() throws BadArguments {
     RunDescription values = RunDescription.EMPTY;
     for (RunOption<?> option : options) {
-      Object typed = Objects.requireNonNull(specs.get(option.name())).getValue();
-      for (Object text : typed instanceof List<?> all ? all : Stream.ofNullable(typed).toList()) {
-        values = values.withText(option, text.toString());
+      Object rawValue = Objects.requireNonNull(specs.get(option.name())).getValue();
+      for (Object text :
+          rawValue instanceof List<?> all ? all : Stream.ofNullable(rawValue).toList()) {
+        values = values.withParsed(option, text.toString());
       }
     }
     ResolvedRun.requireInRange(values);
@@ -61,7 +62,8 @@ public final class RunOptionsMixin {
     if (option.type().form() == OptionType.Form.FLAG) {
       return spec.type(Boolean.class).build();
     }
-    // The text is kept; it is parsed here only so that picocli reports a mistake as it does others.
+    // The string is kept; it is parsed here only so that picocli reports a bad value like any other
+    // mistake.
     spec.paramLabel(option.label())
         .type(String.class)
         .completionCandidates(CompletionCandidates.of(option))

@@ -15,7 +15,7 @@ public final class SecondOpinionOptions {
   private static final String NAME = "--checker";
 
   /** Arbitrary options, since they do not affect which kind of checker a workload has. */
-  private static final Workload.Options ANY = new Workload.Options(1, 1, 1);
+  private static final Workload.Options DUMMY_OPTIONS = new Workload.Options(1, 1, 1);
 
   @Option(
       names = NAME,
@@ -34,19 +34,19 @@ public final class SecondOpinionOptions {
     BOTH
   }
 
-  boolean isAsked() {
+  boolean isRequested() {
     return algorithm == Algorithm.BOTH;
   }
 
   /** Whether Knossos can check a workload: it checks linearizability only. */
   public static boolean appliesTo(Workload workload) {
-    return workload.checker(ANY) instanceof Linearizability;
+    return workload.checker(DUMMY_OPTIONS) instanceof Linearizability;
   }
 
   /** Rejects workloads that Knossos cannot check. */
   public void validate(Workload workload) throws BadArguments {
     BadArguments.unless(
-        !isAsked() || appliesTo(workload),
+        !isRequested() || appliesTo(workload),
         "--checker both: Knossos checks linearizability only, but workload %s is checked for something else; drop --checker"
             .formatted(workload.name()));
   }
@@ -58,12 +58,12 @@ public final class SecondOpinionOptions {
    * @throws BadArguments if Knossos is missing, with one line that says how to get it
    */
   public @Nullable Knossos start() throws BadArguments {
-    return isAsked() ? knossos.start() : null;
+    return isRequested() ? knossos.start() : null;
   }
 
   /** The same options for another process; empty if only Minos checks this workload. */
   public List<String> argumentsFor(Workload workload) throws BadArguments {
-    if (!isAsked() || !appliesTo(workload)) {
+    if (!isRequested() || !appliesTo(workload)) {
       return List.of();
     }
     return Stream.concat(Stream.of(NAME, "both"), knossos.arguments().stream()).toList();

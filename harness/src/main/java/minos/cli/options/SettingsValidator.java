@@ -18,7 +18,7 @@ import minos.run.WorkloadSettings;
 
 /** Rejects names and values of {@code --set} that a workload does not have. */
 public final class SettingsValidator {
-  private static final List<String> OF_ALL_WORKLOADS =
+  private static final List<String> COMMON_SETTINGS =
       List.of(
           WorkloadSettings.AVAILABILITY,
           WorkloadSettings.BALLAST,
@@ -28,12 +28,12 @@ public final class SettingsValidator {
 
   private SettingsValidator() {}
 
-  public static void validate(ClientPlan clients, Workload chosen) throws BadArguments {
+  public static void validate(ClientPlan clients, Workload workload) throws BadArguments {
     for (String name : clients.settings().values().keySet().stream().sorted().toList()) {
       BadArguments.unless(
-          OF_ALL_WORKLOADS.contains(name) || chosen.settings().containsKey(name),
+          COMMON_SETTINGS.contains(name) || workload.settings().containsKey(name),
           "--set %s: workload %s has only the settings %s"
-              .formatted(name, chosen.name(), names(chosen)));
+              .formatted(name, workload.name(), names(workload)));
     }
     Workload.Options options = clients.options(1);
     try {
@@ -42,20 +42,21 @@ public final class SettingsValidator {
       int unusedFactor = options.settings().surge();
       OptionalInt unusedBytes = options.settings().ballastBytes();
       String unusedPromise = options.settings().reads();
-      PowerLossRule unusedRule = PowerLossRule.in(options.settings().values());
-      Generator unusedLoad = chosen.generator(options);
-      Checker unusedChecker = chosen.checker(options);
+      PowerLossRule unusedRule = PowerLossRule.fromSettings(options.settings().values());
+      Generator unusedLoad = workload.generator(options);
+      Checker unusedChecker = workload.checker(options);
     } catch (IllegalArgumentException e) {
       throw new BadArguments("--set: " + e.getMessage());
     } catch (ClientContractViolationException e) {
       throw new BadArguments(String.valueOf(e.getMessage()));
     }
-    ArgumentChecks.parsed("--checks: ", () -> RunChecker.of(chosen, options));
+    ArgumentChecks.parsed("--checks: ", () -> RunChecker.of(workload, options));
   }
 
-  private static String names(Workload chosen) {
+  private static String names(Workload workload) {
     return Stream.concat(
-            Stream.of(WorkloadSettings.AVAILABILITY), chosen.settings().keySet().stream().sorted())
+            Stream.of(WorkloadSettings.AVAILABILITY),
+            workload.settings().keySet().stream().sorted())
         .collect(Collectors.joining(", "));
   }
 }

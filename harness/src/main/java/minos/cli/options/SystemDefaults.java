@@ -29,7 +29,7 @@ import minos.run.RunDescription;
 import minos.run.Workload;
 import minos.run.WorkloadSettings;
 
-/** Gives the options that the user left out the defaults of the system under test. */
+/** Fills in the defaults of the system under test for options that the user omitted. */
 final class SystemDefaults {
   /** Under dense faults, most clients hang at nodes that have just been cut off. */
   private static final int DENSE_CONCURRENCY = 30;
@@ -40,34 +40,39 @@ final class SystemDefaults {
 
   private SystemDefaults() {}
 
-  /** Adds {@link SystemUnderTest#defaultOptions}, as far as they fit what the user chose. */
-  static RunDescription withOptionsOf(SystemUnderTest system, RunDescription given)
+  /**
+   * Adds the {@link SystemUnderTest#defaultOptions} that do not conflict with the user's choices.
+   */
+  static RunDescription withOptionsOf(SystemUnderTest system, RunDescription userOptions)
       throws BadArguments {
-    Map<String, String> texts = new HashMap<>(system.defaultOptions());
-    texts.values().removeIf(String::isEmpty);
-    RunDescription defaults = ResolvedRun.parse(texts);
-    // An interval alone asks for the usual schedule, not for one that follows the store.
-    boolean isTimed =
-        given.has(FAULT_INTERVAL)
+    Map<String, String> defaultValues = new HashMap<>(system.defaultOptions());
+    defaultValues.values().removeIf(String::isEmpty);
+    RunDescription defaults = ResolvedRun.parse(defaultValues);
+    // An interval alone selects the default schedule, not a schedule that reacts to the store.
+    boolean intervalOverridesSchedule =
+        userOptions.has(FAULT_INTERVAL)
             && (defaults.faultTiming().isDense()
                 || defaults.get(FAULT_SCHEDULE) == SchedulePattern.POWER_LOSS_FIRST);
-    if (isTimed || given.has(FAULTS) || given.has(FAULT_SCRIPT) || given.has(FAULT_SCHEDULE)) {
+    if (intervalOverridesSchedule
+        || userOptions.has(FAULTS)
+        || userOptions.has(FAULT_SCRIPT)
+        || userOptions.has(FAULT_SCHEDULE)) {
       defaults = defaults.without(FAULTS, FAULT_SCRIPT, FAULT_SCHEDULE, FAULT_INTERVAL);
     }
     // Dense faults bring their own load and delays, in place of those for a known bug.
-    if (given.faultTiming().isDense()) {
+    if (userOptions.faultTiming().isDense()) {
       defaults = defaults.without(LATENCY, RATE, KEYS);
     }
-    if (given.has(WORKLOAD)) {
+    if (userOptions.has(WORKLOAD)) {
       defaults = defaults.without(SET);
     }
-    if (given.has(HOSTS)) {
+    if (userOptions.has(HOSTS)) {
       defaults = defaults.without(IN);
     }
-    if (given.withDefaults(defaults).world().filter(World::relaysMessages).isEmpty()) {
+    if (userOptions.withDefaults(defaults).world().filter(World::relaysMessages).isEmpty()) {
       defaults = defaults.without(LATENCY);
     }
-    return given
+    return userOptions
         .withDefaults(defaults)
         .withDefaultPairs(SET, defaults.get(SET))
         .withDefaultPairs(VAR, defaults.get(VAR));
@@ -89,23 +94,24 @@ final class SystemDefaults {
 
   /** Adds the checks that the system promises, and the load that dense faults need. */
   static RunDescription withLoadFor(
-      SystemUnderTest system, Workload workload, RunDescription given) {
+      SystemUnderTest system, Workload workload, RunDescription userOptions) {
     Map<String, String> settings = new HashMap<>();
     system
         .promisedChecks(workload.name())
-        .ifPresent(checks -> settings.put(RunChecker.SETTING, RunChecker.setting(checks)));
+        .ifPresent(checks -> settings.put(RunChecker.SETTING, RunChecker.toSetting(checks)));
     system.profile().staleReads().ifPresent(reads -> settings.put(WorkloadSettings.READS, reads));
-    if (!given.faultTiming().isDense()) {
-      return given.withDefaultPairs(SET, settings);
+    if (!userOptions.faultTiming().isDense()) {
+      return userOptions.withDefaultPairs(SET, settings);
     }
     if (system instanceof DescribedStore && !system.isAttached()) {
-      settings.put(WorkloadSettings.BALLAST, BallastLimits.USUAL_SIZE.label());
+      settings.put(WorkloadSettings.BALLAST, BallastLimits.DEFAULT_VALUE_SIZE.label());
     }
-    if (!given.has(KEYS) && workload.settings().containsKey(WorkloadSettings.CHANGES_PER_KEY)) {
+    if (!userOptions.has(KEYS)
+        && workload.settings().containsKey(WorkloadSettings.CHANGES_PER_KEY)) {
       settings.put(WorkloadSettings.CHANGES_PER_KEY, String.valueOf(DENSE_CHANGES_PER_KEY));
     }
     RunDescription dense =
-        given
+        userOptions
             .withDefaultPairs(SET, settings)
             .withDefault(KEYS, DENSE_KEYS)
             .withDefault(RATE, DENSE_RATE);

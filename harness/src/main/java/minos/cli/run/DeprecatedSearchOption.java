@@ -6,7 +6,10 @@ import minos.cli.Console;
 import minos.text.ClosestMatch;
 import picocli.CommandLine.Option;
 
-/** {@code --search}, which scripts of users may still name. Runs are always chosen at random. */
+/**
+ * The option {@code --search}, kept because users' scripts may still pass it. Runs are always
+ * chosen at random.
+ */
 final class DeprecatedSearchOption {
   private static final List<String> KNOWN = List.of("random", "feedback");
 

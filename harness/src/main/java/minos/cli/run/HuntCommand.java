@@ -69,7 +69,7 @@ public final class HuntCommand implements Callable<Integer> {
   private final Console console;
   private final InstalledExtensions extensions;
 
-  @Mixin private HuntOptions choice = new HuntOptions();
+  @Mixin private HuntOptions huntOptions = new HuntOptions();
 
   @Mixin private DeprecatedSearchOption search = new DeprecatedSearchOption();
 
@@ -105,7 +105,7 @@ public final class HuntCommand implements Callable<Integer> {
   private Duration budget = Duration.ZERO;
 
   @Mixin
-  private RunOptionsMixin typed =
+  private RunOptionsMixin runOptions =
       new RunOptionsMixin(
           RunOptions.SYSTEM.help("System to test (default: {default})."),
           RunOptions.NODES.help("Number of nodes, with --faults (default: {default})."),
@@ -131,7 +131,7 @@ public final class HuntCommand implements Callable<Integer> {
       paramLabel = "FILE",
       description =
           "Compare with an earlier file of --json: which flaws are caught more or less often now.")
-  private @Nullable Path compare;
+  private @Nullable Path baselineFile;
 
   public HuntCommand(Console console, InstalledExtensions extensions) {
     this.console = console;
@@ -140,22 +140,22 @@ public final class HuntCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws BadArguments, ClusterFailed, FileAccessException {
-    RunDescription options = typed.values();
-    Test pattern = pattern(options);
-    SystemUnderTest tested = extensions.system(options.get(RunOptions.SYSTEM));
+    RunDescription options = runOptions.values();
+    Test baseTest = baseTest(options);
+    SystemUnderTest system = extensions.system(options.get(RunOptions.SYSTEM));
     BadArguments.unless(
-        tested.worlds().contains(World.SIM),
+        system.worlds().contains(World.SIM),
         "--system %s: hunt needs the simulation, where this system does not run; put the bug into"
-                .formatted(tested.name())
+                .formatted(system.name())
             + " the store itself, and count its failed runs with 'minos run --runs 20'");
-    Map<String, Workload> chosen = choice.workloads(extensions, tested);
-    List<String> hunted = choice.flaws(tested);
+    Map<String, Workload> workloads = huntOptions.workloads(extensions, system);
+    List<String> flaws = huntOptions.flaws(system);
     List<TrialConditions> conditions =
-        choice.conditions(
+        huntOptions.conditions(
             options,
-            chosen,
-            tested,
-            new FaultSupport(pattern.deployment().nodes(), tested.lacks(World.SIM)));
+            workloads,
+            system,
+            new FaultSupport(baseTest.deployment().nodes(), system.lacks(World.SIM)));
     ArgumentChecks.requirePositive("--catches", catches);
     ArgumentChecks.requirePositive("--runs", runs);
     BadArguments.unless(!budget.isZero(), "--budget 0s: must be longer than 0, such as 10m");
@@ -165,36 +165,36 @@ public final class HuntCommand implements Callable<Integer> {
         && conditions.stream().allMatch(it -> it.faults().equals(TrialConditions.SWARM))) {
       console.complain("warning: each run draws its own --nodes and --rate; add --faults LIST");
     }
-    Map<String, HuntResultJson.Earlier> earlier = earlier();
+    Map<String, HuntResultJson.Earlier> baseline = readBaseline();
     ArgumentChecks.requirePositive("--threads", threads);
-    int together = threads == null ? Runtime.getRuntime().availableProcessors() : threads;
+    int parallelism = threads == null ? Runtime.getRuntime().availableProcessors() : threads;
 
-    for (Workload workload : chosen.values()) {
-      SettingsValidator.validate(pattern.clients(), workload);
+    for (Workload workload : workloads.values()) {
+      SettingsValidator.validate(baseTest.clients(), workload);
     }
-    HuntPrinter text = new HuntPrinter(console, earlier, tested, pattern);
+    HuntPrinter printer = new HuntPrinter(console, baseline, system, baseTest);
     Hunt hunt =
         new Hunt(
-            tested,
-            chosen,
-            pattern,
+            system,
+            workloads,
+            baseTest,
             new Hunt.Settings(
-                hunted,
+                flaws,
                 conditions,
                 catches,
                 runs == null ? Integer.MAX_VALUE : runs,
                 budget,
-                choice.judges()));
-    text.printHeader(hunted, conditions.size(), budget);
-    InterruptHandlers.stopSeries(console, hunt::stop, () -> {});
+                huntOptions.detectors()));
+    printer.printHeader(flaws, conditions.size(), budget);
+    InterruptHandlers.installForSeries(console, hunt::stop, () -> {});
     long startNanos = clock.nanos();
-    List<FlawResult> rows = hunt.run(together, text::print);
-    text.printSummary(rows, choice.leftOut(tested), clock.nanos() - startNanos);
+    List<FlawResult> rows = hunt.run(parallelism, printer::print);
+    printer.printSummary(rows, huntOptions.skippedFlaws(system), clock.nanos() - startNanos);
     write(rows);
     return exitCode(rows);
   }
 
-  private static Test pattern(RunDescription options) throws BadArguments {
+  private static Test baseTest(RunDescription options) throws BadArguments {
     BadArguments.unless(
         options.get(RunOptions.NODES).containsKey(""),
         "--nodes: a hunt takes one number, without roles");
@@ -212,30 +212,31 @@ public final class HuntCommand implements Callable<Integer> {
             .withDefault(RunOptions.SEED, 1L));
   }
 
-  private Map<String, HuntResultJson.Earlier> earlier() throws BadArguments, FileAccessException {
-    if (compare == null) {
+  private Map<String, HuntResultJson.Earlier> readBaseline()
+      throws BadArguments, FileAccessException {
+    if (baselineFile == null) {
       return Map.of();
     }
     try {
-      return HuntResultJson.read(compare.toString(), Files.readString(compare));
+      return HuntResultJson.read(baselineFile.toString(), Files.readString(baselineFile));
     } catch (IllegalArgumentException e) {
       throw new BadArguments("--compare " + e.getMessage());
     } catch (IOException e) {
-      throw FileAccessException.reading(compare, e);
+      throw FileAccessException.reading(baselineFile, e);
     }
   }
 
   private void write(List<FlawResult> rows) throws FileAccessException {
     if (json != null) {
       String text = HuntResultJson.json(rows) + "\n";
-      FileAccessException.writeNamedOrThrow(json, file -> Files.writeString(file, text));
+      FileAccessException.writeUserFileOrThrow(json, file -> Files.writeString(file, text));
     }
   }
 
   private static int exitCode(List<FlawResult> rows) {
-    boolean alarm = rows.stream().anyMatch(row -> row.isWithoutFlaw() && row.caught() > 0);
+    boolean hasFalseAlarm = rows.stream().anyMatch(row -> row.isWithoutFlaw() && row.caught() > 0);
     boolean missed = rows.stream().anyMatch(row -> !row.isWithoutFlaw() && row.caught() == 0);
-    boolean untried = rows.stream().anyMatch(row -> row.trials() == row.unknown());
-    return alarm ? ExitCode.INVALID : missed || untried ? ExitCode.UNKNOWN : ExitCode.VALID;
+    boolean untried = rows.stream().anyMatch(row -> row.trials() == row.unknownTrials());
+    return hasFalseAlarm ? ExitCode.INVALID : missed || untried ? ExitCode.UNKNOWN : ExitCode.VALID;
   }
 }

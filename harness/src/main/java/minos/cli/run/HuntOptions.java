@@ -38,10 +38,10 @@ final class HuntOptions {
       completionCandidates = CompletionCandidates.Flaws.class,
       description =
           "Hunt only this flaw, or "
-              + Hunt.NONE
+              + Hunt.NO_FLAW
               + " for nodes without one; may be repeated (default: all flaws that a run can show,"
               + " and --flaw "
-              + Hunt.NONE
+              + Hunt.NO_FLAW
               + "; with --judge history only flaws that clients can see).")
   private List<String> flaws = new ArrayList<>();
 
@@ -71,17 +71,17 @@ final class HuntOptions {
       description =
           "Count only flaws that this detector catches: invariant, history, node or liveness; may"
               + " be repeated (default: all of them).")
-  private List<String> judges = new ArrayList<>();
+  private List<String> detectorNames = new ArrayList<>();
 
-  Map<String, Workload> workloads(InstalledExtensions extensions, SystemUnderTest tested)
+  Map<String, Workload> workloads(InstalledExtensions extensions, SystemUnderTest system)
       throws BadArguments {
-    List<String> possible =
+    List<String> supported =
         extensions.workloads().stream()
             .map(Workload::name)
-            .filter(name -> tested.refuses(name).isEmpty())
+            .filter(name -> system.refuses(name).isEmpty())
             .toList();
-    List<String> usual = possible.contains(MIXED) ? List.of(MIXED) : possible;
-    List<String> names = workloads.isEmpty() ? usual : workloads;
+    List<String> defaults = supported.contains(MIXED) ? List.of(MIXED) : supported;
+    List<String> names = workloads.isEmpty() ? defaults : workloads;
     Map<String, Workload> chosen = new LinkedHashMap<>();
     for (String name : names) {
       chosen.put(name, extensions.workload(name));
@@ -90,55 +90,56 @@ final class HuntOptions {
   }
 
   /**
-   * The chosen flaws; by default all that the detectors may catch, and the store without a flaw,
-   * which shows false alarms.
+   * Returns the chosen flaws. The default is every flaw that the detectors can catch, plus the
+   * store without a flaw, which reveals false alarms.
    */
-  List<String> flaws(SystemUnderTest tested) throws BadArguments {
-    boolean clientsOnly = judges().equals(EnumSet.of(BugDetector.HISTORY));
+  List<String> flaws(SystemUnderTest system) throws BadArguments {
+    boolean clientsOnly = detectors().equals(EnumSet.of(BugDetector.HISTORY));
     InstalledExtensions.requireFlaws(
-        flaws.stream().filter(flaw -> !flaw.equals(Hunt.NONE)).toList(), tested);
+        flaws.stream().filter(flaw -> !flaw.equals(Hunt.NO_FLAW)).toList(), system);
     return flaws.isEmpty()
         ? Stream.concat(
-                Stream.of(Hunt.NONE),
-                tested.flaws().keySet().stream()
+                Stream.of(Hunt.NO_FLAW),
+                system.flaws().keySet().stream()
                     .sorted()
-                    .filter(flaw -> !isShownByTestOnly(tested, flaw))
-                    .filter(flaw -> !clientsOnly || isSeenByClients(tested, flaw)))
+                    .filter(flaw -> !isUnitTestOnly(system, flaw))
+                    .filter(flaw -> !clientsOnly || isSeenByClients(system, flaw)))
             .toList()
         : flaws.stream().distinct().toList();
   }
 
-  /** The flaws that a hunt for all of them leaves out; empty if the user chose the flaws. */
-  List<String> leftOut(PlantableFlaws tested) {
-    return tested.flaws().keySet().stream()
-        .filter(flaw -> flaws.isEmpty() && isShownByTestOnly(tested, flaw))
+  /** The flaws that a default hunt skips; empty if the user chose the flaws. */
+  List<String> skippedFlaws(PlantableFlaws system) {
+    return system.flaws().keySet().stream()
+        .filter(flaw -> flaws.isEmpty() && isUnitTestOnly(system, flaw))
         .toList();
   }
 
   /** Whether only a unit test can show a flaw; it is hunted only on request. */
-  private static boolean isShownByTestOnly(PlantableFlaws tested, String flaw) {
-    return tested.sights().getOrDefault(flaw, Set.of()).contains(PlantableFlaws.SCENE);
+  private static boolean isUnitTestOnly(PlantableFlaws system, String flaw) {
+    return system.sights().getOrDefault(flaw, Set.of()).contains(PlantableFlaws.SCENE);
   }
 
-  private static boolean isSeenByClients(PlantableFlaws tested, String flaw) {
-    return tested.sights().getOrDefault(flaw, Set.of()).contains(PlantableFlaws.CLIENTS);
+  private static boolean isSeenByClients(PlantableFlaws system, String flaw) {
+    return system.sights().getOrDefault(flaw, Set.of()).contains(PlantableFlaws.CLIENTS);
   }
 
   List<TrialConditions> conditions(
       RunDescription options,
       Map<String, Workload> chosen,
-      SystemUnderTest tested,
+      SystemUnderTest system,
       FaultSupport support)
       throws BadArguments {
     List<TrialConditions> conditions = new ArrayList<>();
-    for (String each : faults(options)) {
-      if (!each.equals(TrialConditions.SWARM)) {
+    for (String faultList : faults(options)) {
+      if (!faultList.equals(TrialConditions.SWARM)) {
         FaultSelection selection =
-            new FaultSelection(NamedFaults.names(each), Optional.empty(), options.faultTiming());
-        FaultOptions.requirePossible(selection, support, "--faults " + each);
-        int unused = FirstNodeNumber.first(tested, support.nodes(), selection);
+            new FaultSelection(
+                NamedFaults.names(faultList), Optional.empty(), options.faultTiming());
+        FaultOptions.requirePossible(selection, support, "--faults " + faultList);
+        int unused = FirstNodeNumber.first(system, support.nodes(), selection);
       }
-      chosen.keySet().forEach(workload -> conditions.add(new TrialConditions(workload, each)));
+      chosen.keySet().forEach(workload -> conditions.add(new TrialConditions(workload, faultList)));
     }
     return conditions;
   }
@@ -148,24 +149,25 @@ final class HuntOptions {
    * own.
    */
   private List<String> faults(RunDescription options) throws BadArguments {
-    boolean isTimed =
+    boolean hasTimingOption =
         options.has(RunOptions.FAULT_SCHEDULE) || options.has(RunOptions.FAULT_INTERVAL);
     BadArguments.unless(
-        !isTimed || !faults.contains(TrialConditions.SWARM),
+        !hasTimingOption || !faults.contains(TrialConditions.SWARM),
         "--faults swarm draws its own schedule; drop --fault-schedule and --fault-interval");
-    List<String> own = FaultOptions.ownFaults(options.faultTiming(), !faults.isEmpty());
+    List<String> scheduleFaults =
+        FaultOptions.faultsOfSchedule(options.faultTiming(), !faults.isEmpty());
     if (!faults.isEmpty()) {
       return faults;
     }
-    return !own.isEmpty()
-        ? List.of(String.join(",", own))
-        : List.of(isTimed ? options.get(RunOptions.FAULTS) : TrialConditions.SWARM);
+    return !scheduleFaults.isEmpty()
+        ? List.of(String.join(",", scheduleFaults))
+        : List.of(hasTimingOption ? options.get(RunOptions.FAULTS) : TrialConditions.SWARM);
   }
 
-  Set<BugDetector> judges() throws BadArguments {
+  Set<BugDetector> detectors() throws BadArguments {
     Set<BugDetector> chosen = EnumSet.noneOf(BugDetector.class);
     List<String> known = Arrays.stream(BugDetector.values()).map(BugDetector::label).toList();
-    for (String name : judges) {
+    for (String name : detectorNames) {
       BadArguments.unless(
           known.contains(name), ClosestMatch.unknownMessage("--judge", name, known));
       chosen.add(List.of(BugDetector.values()).get(known.indexOf(name)));

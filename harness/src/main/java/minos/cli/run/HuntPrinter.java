@@ -37,35 +37,38 @@ final class HuntPrinter {
 
   private static final int DOUBTS_SHOWN = 3;
 
-  private static final String ONCE = MinosCommandName.get() + " hunt --catches 1 --budget 1m";
+  private static final String REPRODUCE_COMMAND =
+      MinosCommandName.get() + " hunt --catches 1 --budget 1m";
 
   private final Console console;
-  private final Map<String, HuntResultJson.Earlier> earlier;
-  private final SystemUnderTest tested;
-  private final String ofAllRuns;
+  private final Map<String, HuntResultJson.Earlier> baseline;
+  private final SystemUnderTest system;
+  private final String commonOptions;
 
   /**
-   * @param pattern the settings from which the hunt draws its runs
+   * Creates a printer for one hunt.
+   *
+   * @param baseTest the settings from which the hunt draws its runs
    */
   HuntPrinter(
       Console console,
-      Map<String, HuntResultJson.Earlier> earlier,
-      SystemUnderTest tested,
-      Test pattern) {
+      Map<String, HuntResultJson.Earlier> baseline,
+      SystemUnderTest system,
+      Test baseTest) {
     this.console = console;
-    this.earlier = earlier;
-    this.tested = tested;
-    this.ofAllRuns = ofAllRuns(pattern);
+    this.baseline = baseline;
+    this.system = system;
+    this.commonOptions = commonOptions(baseTest);
   }
 
   void printHeader(List<String> hunted, int conditions, Duration budget) {
-    long flaws = hunted.stream().filter(flaw -> !flaw.equals(Hunt.NONE)).count();
+    long flaws = hunted.stream().filter(flaw -> !flaw.equals(Hunt.NO_FLAW)).count();
     List<String> subjects = new ArrayList<>();
     if (flaws > 0) {
       subjects.add(flaws == 1 ? "1 flaw" : flaws + " flaws");
     }
     if (flaws < hunted.size()) {
-      subjects.add(hasOnlyOwnBugs() ? tested.name() : "the store without a flaw");
+      subjects.add(lacksPlantableFlaws() ? system.name() : "the store without a flaw");
     }
     console.say(
         "testing %s, with %s, for at most %s"
@@ -73,7 +76,7 @@ final class HuntPrinter {
                 String.join(" and ", subjects),
                 conditions == 1 ? "one workload" : conditions + " workloads and faults",
                 Durations.label(budget)));
-    if (!hasOnlyOwnBugs()) {
+    if (!lacksPlantableFlaws()) {
       console.say(
           TABLE.line(
               "flaw",
@@ -87,15 +90,15 @@ final class HuntPrinter {
   }
 
   /** Without flaws to plant, there is nothing to compare in a table. */
-  private boolean hasOnlyOwnBugs() {
-    return tested.flaws().isEmpty();
+  private boolean lacksPlantableFlaws() {
+    return system.flaws().isEmpty();
   }
 
   void print(FlawResult row) {
-    if (!hasOnlyOwnBugs()) {
+    if (!lacksPlantableFlaws()) {
       console.say(line(row));
     }
-    HuntResultJson.Earlier before = earlier.get(row.flaw());
+    HuntResultJson.Earlier before = baseline.get(row.flaw());
     if (before != null) {
       printComparison(row, before);
     }
@@ -107,10 +110,10 @@ final class HuntPrinter {
         row.caught() + "/" + row.trials(),
         percent(row.caught(), row.trials()),
         row.reached().isPresent() ? row.reached().getAsLong() + "/" + row.trials() : "",
-        judges(row),
+        detectorLabels(row),
         row.median()
             .map(median ->
-                runs(median.trials())
+                formatRuns(median.trials())
                     + ", "
                     + Durations.readable(median.virtualNanos())
                     + " sim, "
@@ -119,14 +122,12 @@ final class HuntPrinter {
         row.example().map(this::options).orElse(""));
   }
 
-  /**
-   * Lists the detectors that caught the flaw, beginning with the one that was most often the first
-   * to do so.
-   */
-  private static String judges(FlawResult row) {
+  /** Lists the detectors that caught the flaw, ordered by how often each caught it first. */
+  private static String detectorLabels(FlawResult row) {
     return row.byDetector().keySet().stream()
         .sorted(
-            Comparator.comparingLong((BugDetector judge) -> -row.firstBy().getOrDefault(judge, 0L)))
+            Comparator.comparingLong(
+                (BugDetector detector) -> -row.firstBy().getOrDefault(detector, 0L)))
         .map(BugDetector::label)
         .collect(Collectors.joining(","));
   }
@@ -137,15 +138,15 @@ final class HuntPrinter {
     return "--workload "
         + example.conditions().workload()
         + faults(example)
-        + ofAllRuns
+        + commonOptions
         + " --seed "
         + example.test().seed()
         + (partSeeds.isEmpty() ? "" : " --part-seed " + partSeeds);
   }
 
-  /** The options of a hunt from which it draws its runs, without defaults. */
-  private static String ofAllRuns(Test pattern) {
-    RunDescription options = RunDescription.of(pattern);
+  /** Formats the options that all runs of the hunt share, omitting defaults. */
+  private static String commonOptions(Test baseTest) {
+    RunDescription options = RunDescription.of(baseTest);
     return Stream.<RunOption<?>>of(
             RunOptions.SYSTEM, RunOptions.NODES, RunOptions.TIME, RunOptions.RATE, RunOptions.SET)
         .filter(option -> !options.isDefault(option))
@@ -170,32 +171,38 @@ final class HuntPrinter {
   private void printComparison(FlawResult row, HuntResultJson.Earlier before) {
     ConfidenceInterval now = row.probability();
     ConfidenceInterval earlier = ConfidenceInterval.of(before.caught(), before.trials());
-    String was = " than before: " + percent(before.caught(), before.trials());
+    String suffix = " than before: " + percent(before.caught(), before.trials());
     if (now.low() > earlier.high()) {
-      console.say("       caught more often" + was);
+      console.say("       caught more often" + suffix);
     } else if (now.high() < earlier.low()) {
-      console.say("       caught LESS often" + was);
+      console.say("       caught LESS often" + suffix);
     }
   }
 
   /**
-   * @param leftOut flaws that were not hunted, since no run can show them
+   * Prints the totals, the missed flaws and an example.
+   *
+   * @param skippedFlaws flaws that were not hunted, since no run can show them
    */
-  void printSummary(List<FlawResult> rows, List<String> leftOut, long nanos) {
+  void printSummary(List<FlawResult> rows, List<String> skippedFlaws, long nanos) {
     long trials = rows.stream().mapToLong(FlawResult::trials).sum();
     List<FlawResult> flaws = rows.stream().filter(row -> !row.isWithoutFlaw()).toList();
     List<FlawResult> missed = flaws.stream().filter(row -> row.caught() == 0).toList();
     String caughtFlaws =
         "%d of %d flaws caught; ".formatted(flaws.size() - missed.size(), flaws.size());
     console.say(
-        (flaws.isEmpty() ? "" : caughtFlaws) + runs(trials) + " in " + Durations.readable(nanos));
-    missed.forEach(row -> console.say(missed(row, tested.flaws().getOrDefault(row.flaw(), ""))));
+        (flaws.isEmpty() ? "" : caughtFlaws)
+            + formatRuns(trials)
+            + " in "
+            + Durations.readable(nanos));
+    missed.forEach(
+        row -> console.say(describeMissed(row, system.flaws().getOrDefault(row.flaw(), ""))));
     if (rows.stream().anyMatch(row -> row.trials() == 0)) {
       console.say("flaws without a run were not tested: allow more --budget, or hunt fewer flaws");
     }
     printByVisibility(flaws);
-    for (String flaw : leftOut) {
-      console.say("only shown by a unit test: " + flaw + " " + tested.flaws().get(flaw));
+    for (String flaw : skippedFlaws) {
+      console.say("only shown by a unit test: " + flaw + " " + system.flaws().get(flaw));
     }
     rows.stream().filter(FlawResult::isWithoutFlaw).forEach(this::printWithoutFlaw);
     List<FlawResult> caught = rows.stream().filter(row -> row.example().isPresent()).toList();
@@ -207,32 +214,37 @@ final class HuntPrinter {
             row -> examplesToPrint(row).forEach(example -> printExample(row.flaw(), example)));
   }
 
-  private void printWithoutFlaw(FlawResult none) {
+  private void printWithoutFlaw(FlawResult controlResult) {
     console.say(
         "%s: %d %s%s in %s, %d unknown"
             .formatted(
-                hasOnlyOwnBugs() ? tested.name() : "without a flaw",
-                none.caught(),
-                tested.simulatesForeignCode() ? "violation" : "false alarm",
-                none.caught() == 1 ? "" : "s",
-                runs(none.trials()),
-                none.unknown()));
-    for (FlawResult.Doubt doubt : none.doubts().stream().limit(DOUBTS_SHOWN).toList()) {
-      console.say("  %s unknown, such as: %s".formatted(runs(doubt.trials()), doubt.reason()));
+                lacksPlantableFlaws() ? system.name() : "without a flaw",
+                controlResult.caught(),
+                system.simulatesForeignCode() ? "violation" : "false alarm",
+                controlResult.caught() == 1 ? "" : "s",
+                formatRuns(controlResult.trials()),
+                controlResult.unknownTrials()));
+    for (FlawResult.Doubt doubt : controlResult.doubts().stream().limit(DOUBTS_SHOWN).toList()) {
+      console.say(
+          "  %s unknown, such as: %s".formatted(formatRuns(doubt.trials()), doubt.reason()));
       console.say("    " + RepeatCommandBuilder.of(doubt.first(), false, Limits.DEFAULT));
     }
   }
 
-  /** A flaw that never took effect was not tested, so it is not the detectors that missed it. */
-  private static String missed(FlawResult row, String title) {
+  /**
+   * Describes an uncaught flaw. A flaw that never took effect was not tested, so the detectors are
+   * not to blame.
+   */
+  private static String describeMissed(FlawResult row, String title) {
     String flaw = row.flaw() + " " + title;
     if (row.reached().isEmpty()) {
       return "not caught: " + flaw;
     }
     long reached = row.reached().getAsLong();
     return reached == 0
-        ? "never reached in %s: %s".formatted(runs(row.trials()), flaw)
-        : "not caught, but reached in %,d of %s: %s".formatted(reached, runs(row.trials()), flaw);
+        ? "never reached in %s: %s".formatted(formatRuns(row.trials()), flaw)
+        : "not caught, but reached in %,d of %s: %s"
+            .formatted(reached, formatRuns(row.trials()), flaw);
   }
 
   /** Returns all examples of false alarms, but only the first example of a flaw. */
@@ -243,37 +255,37 @@ final class HuntPrinter {
   private void printByVisibility(List<FlawResult> flaws) {
     SortedMap<String, List<FlawResult>> groups = new TreeMap<>();
     for (FlawResult row : flaws) {
-      for (String sight : tested.sights().getOrDefault(row.flaw(), Set.of())) {
-        groups.computeIfAbsent(sight, unused -> new ArrayList<>()).add(row);
+      for (String visibility : system.sights().getOrDefault(row.flaw(), Set.of())) {
+        groups.computeIfAbsent(visibility, unused -> new ArrayList<>()).add(row);
       }
     }
-    groups.forEach((sight, rows) -> console.say(summary(sight, rows)));
+    groups.forEach((visibility, rows) -> console.say(summary(visibility, rows)));
   }
 
   /**
    * Summarizes the flaws that one kind of observer can see, such as clients; a flaw may be visible
    * to several kinds.
    */
-  private static String summary(String sight, List<FlawResult> rows) {
+  private static String summary(String visibility, List<FlawResult> rows) {
     List<FlawResult.Cost> medians = rows.stream().flatMap(row -> row.median().stream()).toList();
     int middle = rows.size() / 2;
     long byHistory =
         rows.stream().filter(row -> row.byDetector().containsKey(BugDetector.HISTORY)).count();
     String counts =
         "flaws visible in %s: %d of %d caught, %d by the history alone"
-            .formatted(sight, medians.size(), rows.size(), byHistory);
+            .formatted(visibility, medians.size(), rows.size(), byHistory);
     return middle >= medians.size()
         ? counts
         : "%s; median effort for a catch: %s, %s sim, %s"
             .formatted(
                 counts,
-                runs(at(middle, medians, FlawResult.Cost::trials)),
-                Durations.readable(at(middle, medians, FlawResult.Cost::virtualNanos)),
-                Durations.readable(at(middle, medians, FlawResult.Cost::processorNanos)));
+                formatRuns(valueAtRank(middle, medians, FlawResult.Cost::trials)),
+                Durations.readable(valueAtRank(middle, medians, FlawResult.Cost::virtualNanos)),
+                Durations.readable(valueAtRank(middle, medians, FlawResult.Cost::processorNanos)));
   }
 
   /** The value at this position in ascending order; flaws that were not caught come last. */
-  private static long at(
+  private static long valueAtRank(
       int position, List<FlawResult.Cost> medians, ToLongFunction<FlawResult.Cost> measure) {
     return medians.stream().mapToLong(measure).sorted().toArray()[position];
   }
@@ -283,12 +295,12 @@ final class HuntPrinter {
    * {@code hunt}, which has the other detectors.
    */
   private void printExample(String flaw, FlawResult.Example example) {
-    String subject = flaw.equals(Hunt.NONE) ? "a violation was" : flaw + " was first";
+    String subject = flaw.equals(Hunt.NO_FLAW) ? "a violation was" : flaw + " was first";
     console.say(
         "%s caught by %s: %s".formatted(subject, example.firstDetector().label(), example.what()));
-    if (flaw.equals(Hunt.NONE) && !example.detectors().contains(BugDetector.HISTORY)) {
+    if (flaw.equals(Hunt.NO_FLAW) && !example.detectors().contains(BugDetector.HISTORY)) {
       // A run with --swarm checks the nodes anyway.
-      Test test = example.test().checkingNodes(!example.test().deployment().swarm());
+      Test test = example.test().withNodeChecks(!example.test().deployment().swarm());
       console.say(
           "its faults and history: " + RepeatCommandBuilder.of(test, false, Limits.DEFAULT));
     }
@@ -296,10 +308,10 @@ final class HuntPrinter {
         "reproduce it with: "
             + (example.detectors().contains(BugDetector.HISTORY)
                 ? RepeatCommandBuilder.of(example.test(), false, Limits.DEFAULT)
-                : "%s --flaw %s %s".formatted(ONCE, flaw, options(example))));
+                : "%s --flaw %s %s".formatted(REPRODUCE_COMMAND, flaw, options(example))));
   }
 
-  private static String runs(long number) {
+  private static String formatRuns(long number) {
     return number == 1 ? "1 run" : String.format(Locale.ROOT, "%,d runs", number);
   }
 

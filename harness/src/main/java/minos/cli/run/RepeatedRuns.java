@@ -24,7 +24,7 @@ import minos.time.RealTime;
  */
 public final class RepeatedRuns {
 
-  private final RunRequest first;
+  private final RunRequest firstRequest;
   private final int count;
   private final int threads;
   private final RunListener listener;
@@ -35,7 +35,7 @@ public final class RepeatedRuns {
   /**
    * The result of one run.
    *
-   * @param nanos of real time, from its start to its verdict
+   * @param nanos the real time from start to verdict
    * @param report empty for a valid run
    */
   public record Result(
@@ -47,12 +47,14 @@ public final class RepeatedRuns {
       Optional<RunReport> report) {}
 
   /**
-   * @param first its test has the first seed
-   * @param threads number of parallel runs; 1 for runs in real time
-   * @param listener hears of every run, from several threads if there are several
+   * Creates a series of runs.
+   *
+   * @param firstRequest the request for the first seed
+   * @param threads the number of parallel runs; 1 for runs in real time
+   * @param listener receives the events of every run, concurrently if runs are parallel
    */
-  public RepeatedRuns(RunRequest first, int count, int threads, RunListener listener) {
-    this.first = first;
+  public RepeatedRuns(RunRequest firstRequest, int count, int threads, RunListener listener) {
+    this.firstRequest = firstRequest;
     this.count = count;
     this.threads = threads;
     this.listener = listener;
@@ -66,31 +68,33 @@ public final class RepeatedRuns {
    * @throws FileAccessException if a folder cannot be written
    */
   public void run(Consumer<Result> receiver) throws FileAccessException, ClusterFailed {
-    long seed = first.test().seed();
-    // The seed after the highest one is the lowest one.
+    long seed = firstRequest.test().seed();
+    // Seeds wrap around on overflow.
     List<Test> tests =
         LongStream.iterate(seed, each -> each + 1)
             .limit(count)
-            .mapToObj(first.test()::withSeed)
+            .mapToObj(firstRequest.test()::withSeed)
             .toList();
-    runs.runAll(tests, threads, this::one, receiver);
+    runs.runAll(tests, threads, this::runOne, receiver);
   }
 
-  /** Starts no further run, and stops the clients of running ones. From any thread. */
+  /** Starts no further run, and stops the clients of active runs. Thread-safe. */
   void stop() {
     runs.stop();
   }
 
-  /** Removes all clusters at once, before the program ends. From any thread. */
+  /** Removes all clusters at once, before the program ends. Thread-safe. */
   void abandon() {
     runs.removeClusters();
   }
 
-  private Result one(Test test) throws FileAccessException, ClusterFailed {
+  private Result runOne(Test test) throws FileAccessException, ClusterFailed {
     long startNanos = clock.nanos();
     FinishedRun finished =
         runs.execute(
-            first.with(test).with(RunRequest.Mode.ONLY_ONCE, test.seed() != first.test().seed()),
+            firstRequest
+                .with(test)
+                .with(RunRequest.Mode.ONLY_ONCE, test.seed() != firstRequest.test().seed()),
             listener);
     Validity validity = finished.outcome().validity();
     RunReport report = CaseRunResultFactory.writeReport(finished);
@@ -101,7 +105,7 @@ public final class RepeatedRuns {
         finished.history().operations().size(),
         nanos,
         CaseRunResultFactory.of(
-            finished, first.system().storeName(), report, first.results(), nanos),
+            finished, firstRequest.system().storeName(), report, firstRequest.results(), nanos),
         validity == Validity.VALID ? Optional.empty() : Optional.of(report));
   }
 }

@@ -21,13 +21,15 @@ final class RepeatedRunsPrinter {
 
   private final List<Validity> verdicts = new ArrayList<>();
 
-  /** The runs in which it is known whether the planted flaw was reached, and those where it was. */
-  private int withFlaw;
+  /** The number of runs that report whether the planted flaw was reached. */
+  private int runsWithFlaw;
 
-  private int reached;
+  private int runsReachingFlaw;
 
   /**
-   * @param property the property of a valid history
+   * Creates a printer.
+   *
+   * @param property the property of a valid history, such as {@code linearizable}
    */
   RepeatedRunsPrinter(Console console, String property) {
     this.console = console;
@@ -40,8 +42,8 @@ final class RepeatedRunsPrinter {
         .info()
         .flawDeviations()
         .ifPresent(deviations -> {
-          withFlaw++;
-          reached += deviations > 0 ? 1 : 0;
+          runsWithFlaw++;
+          runsReachingFlaw += deviations > 0 ? 1 : 0;
         });
 
     console.say(
@@ -64,32 +66,36 @@ final class RepeatedRunsPrinter {
   /**
    * Prints the last line.
    *
-   * @param asked the number of runs that were requested
+   * @param requestedRuns the number of runs that were requested
    * @param nanos real time of all runs
    * @param threads the number of parallel runs
    */
-  void printSummary(int asked, long nanos, int threads) {
+  void printSummary(int requestedRuns, long nanos, int threads) {
     int done = verdicts.size();
     console.say(
         String.format(
             Locale.ROOT,
             "%s: %,d valid, %,d invalid, %,d unknown; %s, %s runs per minute, %d at a time",
-            done == asked ? asked + " runs" : "stopped after " + done + " of " + asked + " runs",
+            done == requestedRuns
+                ? requestedRuns + " runs"
+                : "stopped after " + done + " of " + requestedRuns + " runs",
             Collections.frequency(verdicts, Validity.VALID),
             Collections.frequency(verdicts, Validity.INVALID),
             Collections.frequency(verdicts, Validity.UNKNOWN),
             Durations.readable(nanos),
-            readable(done * NANOS_PER_MINUTE / Math.max(1, nanos)),
+            formatRate(done * NANOS_PER_MINUTE / Math.max(1, nanos)),
             threads));
-    if (withFlaw > 0) {
-      console.say("the planted flaw was reached in %d of %d runs".formatted(reached, withFlaw));
+    if (runsWithFlaw > 0) {
+      console.say(
+          "the planted flaw was reached in %d of %d runs"
+              .formatted(runsReachingFlaw, runsWithFlaw));
     }
   }
 
   /**
    * Formats a rate, with one decimal if it is less than 10, since runs in containers take minutes.
    */
-  private static String readable(double rate) {
+  private static String formatRate(double rate) {
     return String.format(Locale.ROOT, rate < 10 ? "%.1f" : "%,.0f", rate);
   }
 
@@ -97,8 +103,8 @@ final class RepeatedRunsPrinter {
    * The worst result of all runs; if some of the requested runs did not happen, it is at best
    * unknown.
    */
-  Validity worst(int asked) {
+  Validity worst(int requestedRuns) {
     Validity seen = verdicts.stream().reduce(Validity.VALID, Validity::and);
-    return verdicts.size() == asked ? seen : seen.and(Validity.UNKNOWN);
+    return verdicts.size() == requestedRuns ? seen : seen.and(Validity.UNKNOWN);
   }
 }

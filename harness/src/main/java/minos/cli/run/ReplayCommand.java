@@ -92,10 +92,10 @@ public final class ReplayCommand implements Callable<Integer> {
       paramLabel = "RUN|SEED",
       description =
           "A run's folder, latest, latest-failed, a scenario.json, or a seed for the default test.")
-  private String what = RunFolder.LATEST;
+  private String runOrSeed = RunFolder.LATEST;
 
   @Mixin
-  private RunOptionsMixin place =
+  private RunOptionsMixin worldOptions =
       new RunOptionsMixin(
           RunOptions.IN.help("Where to run it (default: as recorded, or sim for a seed)."),
           RunOptions.HOSTS);
@@ -106,7 +106,7 @@ public final class ReplayCommand implements Callable<Integer> {
       description =
           "Number of repetitions, to measure how often it fails (default: 1; at least 10 for a"
               + " scenario).")
-  private @Nullable Integer timesAsked;
+  private @Nullable Integer requestedTimes;
 
   @Option(
       names = "--slower",
@@ -115,7 +115,7 @@ public final class ReplayCommand implements Callable<Integer> {
       description =
           "Stretch all times by this factor when a run moves between sim and docker: faults take"
               + " effect later in containers (default: ${DEFAULT-VALUE}).")
-  private int slower = 1;
+  private int slowdownFactor = 1;
 
   @Mixin private ResultsOption results = new ResultsOption();
 
@@ -126,45 +126,53 @@ public final class ReplayCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws BadArguments, FileAccessException, ClusterFailed {
-    ArgumentChecks.requirePositive("--slower", slower);
-    int times = Objects.requireNonNullElse(timesAsked, 1);
+    ArgumentChecks.requirePositive("--slower", slowdownFactor);
+    int times = Objects.requireNonNullElse(requestedTimes, 1);
     ArgumentChecks.requirePositive("--times", times);
-    if (Files.isRegularFile(Path.of(what))) {
-      return confirm(Path.of(what));
+    if (Files.isRegularFile(Path.of(runOrSeed))) {
+      return replayScenario(Path.of(runOrSeed));
     }
 
-    boolean seed = what.matches("-?\\d+");
-    Optional<RunFolder> before =
-        seed ? Optional.empty() : Optional.of(RunFolder.open(results.folder(), what));
-    Test test = before.isPresent() ? testFor(before.get()) : testFor(Long.parseLong(what));
-    if (before.isPresent()) {
-      warnIfOtherVersion(RunInfo.read(before.get()).versions().minos());
+    boolean isSeed = runOrSeed.matches("-?\\d+");
+    Optional<RunFolder> recordedFolder =
+        isSeed ? Optional.empty() : Optional.of(RunFolder.open(results.folder(), runOrSeed));
+    Test test =
+        recordedFolder.isPresent()
+            ? testFor(recordedFolder.get())
+            : testFor(Long.parseLong(runOrSeed));
+    if (recordedFolder.isPresent()) {
+      warnIfOtherVersion(RunInfo.read(recordedFolder.get()).versions().minos());
     }
     results.prepare(console);
-    boolean watched =
-        before.isPresent()
-            && VerdictJson.ofRun(before.get()).filter(Outcome::hasViolationOfNodes).isPresent();
-    Limits limits = before.isPresent() ? RunInfo.read(before.get()).limits() : Limits.DEFAULT;
+    boolean checksNodes =
+        recordedFolder.isPresent()
+            && VerdictJson.readRunOutcome(recordedFolder.get())
+                .filter(Outcome::hasNodeViolation)
+                .isPresent();
+    Limits limits =
+        recordedFolder.isPresent() ? RunInfo.read(recordedFolder.get()).limits() : Limits.DEFAULT;
     Validity worst = Validity.VALID;
     int failed = 0;
-    boolean same = true;
+    boolean historiesMatch = true;
     for (int run = 0; run < times; run++) {
       FinishedRun finished =
           new ConsoleTestRun(
                   console, it -> Optional.of(new ShortRepeatCommand(extensions).of(it)), false)
-              .execute(request(test.checkingNodes(watched)).with(limits));
+              .execute(request(test.withNodeChecks(checksNodes)).with(limits));
       Validity validity = finished.outcome().validity();
       worst = worst.and(validity);
       failed += validity == Validity.INVALID ? 1 : 0;
-      same &= before.isEmpty() || isSame(before.get(), finished.folder(), test);
+      historiesMatch &=
+          recordedFolder.isEmpty()
+              || compareHistories(recordedFolder.get(), finished.folder(), test);
     }
     if (times > 1) {
       printFailureRate(failed, times);
     }
-    return same ? ExitCode.of(worst) : ExitCode.FAILED;
+    return historiesMatch ? ExitCode.of(worst) : ExitCode.FAILED;
   }
 
-  private int confirm(Path file) throws BadArguments, FileAccessException, ClusterFailed {
+  private int replayScenario(Path file) throws BadArguments, FileAccessException, ClusterFailed {
     Scenario scenario =
         scenarioIn(file)
             .orElseThrow(() ->
@@ -172,20 +180,20 @@ public final class ReplayCommand implements Callable<Integer> {
                     file
                         + " is no scenario; name the scenario.json that minos shrink has written,"
                         + " or the folder of a run"));
-    BadArguments.unless(slower == 1, "--slower does not apply to a scenario; drop it");
+    BadArguments.unless(slowdownFactor == 1, "--slower does not apply to a scenario; drop it");
     ResolvedRun run =
-        ResolvedRun.of(place.values().with(RunOptions.FAULT_SCRIPT, file), extensions);
-    World world = available(run.system(), run.options().get(RunOptions.IN));
+        ResolvedRun.of(worldOptions.values().with(RunOptions.FAULT_SCRIPT, file), extensions);
+    World world = requireAvailable(run.system(), run.options().get(RunOptions.IN));
     results.prepare(console);
     return new ScenarioReplay(console, scenario)
         .run(
             run.request(world, scenario.test().seed(), results.folder()),
-            Optional.ofNullable(timesAsked));
+            Optional.ofNullable(requestedTimes));
   }
 
   private static Optional<Scenario> scenarioIn(Path file) throws BadArguments {
     try {
-      return Scenario.in(file);
+      return Scenario.readFile(file);
     } catch (FileAccessException e) {
       throw new BadArguments(String.valueOf(e.getMessage()));
     }
@@ -215,22 +223,24 @@ public final class ReplayCommand implements Callable<Integer> {
 
   /** The default test with that seed. */
   private Test testFor(long seed) throws BadArguments {
-    ResolvedRun usual = ResolvedRun.of(RunDescription.EMPTY, extensions);
-    return usual.test(available(usual.system(), place.values().world().orElse(World.SIM)), seed);
+    ResolvedRun defaultRun = ResolvedRun.of(RunDescription.EMPTY, extensions);
+    return defaultRun.test(
+        requireAvailable(defaultRun.system(), worldOptions.values().world().orElse(World.SIM)),
+        seed);
   }
 
   private Test testFor(RunFolder folder) throws BadArguments, FileAccessException {
     Test test = RunInfo.read(folder).test();
     World chosen =
-        available(
+        requireAvailable(
             extensions.system(test.deployment()),
-            place.values().world().orElse(test.deployment().world()));
-    if (chosen == test.deployment().world() && slower > 1) {
+            worldOptions.values().world().orElse(test.deployment().world()));
+    if (chosen == test.deployment().world() && slowdownFactor > 1) {
       throw new BadArguments(
           "--slower applies only when the run moves from sim to docker or back; drop it");
     }
-    if (chosen != test.deployment().world() || place.values().has(RunOptions.HOSTS)) {
-      return inOtherWorld(RecordedRun.in(folder), chosen);
+    if (chosen != test.deployment().world() || worldOptions.values().has(RunOptions.HOSTS)) {
+      return inOtherWorld(RecordedRun.read(folder), chosen);
     }
     boolean isScripted =
         test.clients().ops().isPresent()
@@ -239,31 +249,34 @@ public final class ReplayCommand implements Callable<Integer> {
             || isScripted
             || (!chosen.relaysMessages() && !Files.exists(folder.faults()))
         ? test
-        : asRecorded(RecordedRun.in(folder));
+        : asRecorded(RecordedRun.read(folder));
   }
 
   /**
-   * Creates a test with the recorded faults. Clients that follow a leader make new operations,
-   * since another node may lead now; others repeat theirs, since new ones would depend on timing.
+   * Creates a test with the recorded faults. Clients that follow a leader generate new operations,
+   * since another node may lead now. Other clients replay their operations, since new ones would
+   * depend on timing.
    */
   private Test asRecorded(RecordedRun run) throws BadArguments {
-    Test test = run.testAsFarAsRun();
+    Test test = run.testWithoutUnusedBallast();
     SystemUnderTest system = extensions.system(test.deployment());
     RunSchedule schedule = RecordedFailure.schedule(run, system);
     Optional<FaultScript> scenario = schedule.script(false).filter(FaultScript::isScenario);
     if (scenario.isEmpty() || !system.clientsSwitchNodes()) {
       return test.deployment().world().relaysMessages() ? schedule.toTest(test) : run.info().test();
     }
-    // A run that was cut at its violation had no faults for the rest of its time.
-    Duration cut = Duration.ofNanos(schedule.end()).plusSeconds(2).truncatedTo(ChronoUnit.SECONDS);
+    // A run that was stopped at its violation had no faults for the rest of its planned time.
+    Duration shortenedTime =
+        Duration.ofNanos(schedule.end()).plusSeconds(2).truncatedTo(ChronoUnit.SECONDS);
     boolean hasBallast = test.clients().settings().ballastBytes().isPresent();
-    return test.with(test.faults().scripted(scenario))
-        .withTime(hasBallast || cut.compareTo(test.time()) > 0 ? test.time() : cut);
+    return test.with(test.faults().withScript(scenario))
+        .withTime(
+            hasBallast || shortenedTime.compareTo(test.time()) > 0 ? test.time() : shortenedTime);
   }
 
-  private World available(SystemUnderTest system, World asked) throws BadArguments {
+  private World requireAvailable(SystemUnderTest system, World requested) throws BadArguments {
     try {
-      return WorldChoice.of(system, asked).world();
+      return WorldChoice.of(system, requested).world();
     } catch (ClusterFailed e) {
       throw new BadArguments(String.valueOf(e.getMessage()));
     }
@@ -275,30 +288,33 @@ public final class ReplayCommand implements Callable<Integer> {
    */
   private Test inOtherWorld(RecordedRun run, World chosen) throws BadArguments {
     List<FaultScript.Entry> faults =
-        run.faults().stream().map(entry -> entry.byRole().shifted(at -> slower * at)).toList();
+        run.faults().stream()
+            .map(entry -> entry.byRole().shifted(at -> slowdownFactor * at))
+            .toList();
     Test test = run.info().test();
-    Deployment there =
+    Deployment targetDeployment =
         test.deployment()
             .in(chosen)
-            .on(HostsOption.of(place.values(), chosen, test.deployment().nodes()));
+            .on(HostsOption.of(worldOptions.values(), chosen, test.deployment().nodes()));
     Optional<FaultScript> script =
         faults.isEmpty()
             ? Optional.empty()
             : Optional.of(new FaultScript(run.folder().faults().toString(), faults));
-    FaultSelection selection = test.faults().scripted(script);
-    FaultSupport support = FaultSupport.of(extensions.system(there), there);
+    FaultSelection selection = test.faults().withScript(script);
+    FaultSupport support = FaultSupport.of(extensions.system(targetDeployment), targetDeployment);
     ArgumentChecks.parsed("in " + chosen.label() + ": ", () -> selection.resolve(support));
-    Duration time = test.time().multipliedBy(slower);
-    return test.with(there)
-        .with(test.clients().slower(slower))
+    Duration time = test.time().multipliedBy(slowdownFactor);
+    return test.with(targetDeployment)
+        .with(test.clients().slowedBy(slowdownFactor))
         .with(selection)
         .withTime(script.map(it -> it.time(time)).orElse(time));
   }
 
   /** Compares the histories if both runs were simulated and the first one was kept. */
-  private boolean isSame(RunFolder before, RunFolder after, Test test) throws FileAccessException {
-    RunInfo was = RunInfo.read(before);
-    if (!test.isSimulated() || !was.test().isSimulated()) {
+  private boolean compareHistories(RunFolder before, RunFolder after, Test test)
+      throws FileAccessException {
+    RunInfo recordedInfo = RunInfo.read(before);
+    if (!test.isSimulated() || !recordedInfo.test().isSimulated()) {
       return true;
     }
     if (!Files.exists(before.history())) {
@@ -306,39 +322,40 @@ public final class ReplayCommand implements Callable<Integer> {
       return true;
     }
     Optional<String> difference = difference(before.history(), after.history());
-    boolean sameMinos = was.versions().minos().equals(SoftwareVersions.current().minos());
+    boolean sameMinos = recordedInfo.versions().minos().equals(SoftwareVersions.current().minos());
     console.say(
         difference.orElse("history.jsonl is byte-identical")
             + (difference.isPresent() && !sameMinos
                 ? "; Minos "
-                    + was.versions().minos()
+                    + recordedInfo.versions().minos()
                     + " recorded the old one, so this is not a failure"
                 : ""));
     return difference.isEmpty() || !sameMinos;
   }
 
   /** The first line in which two histories differ. */
-  private static Optional<String> difference(Path was, Path is) throws FileAccessException {
+  private static Optional<String> difference(Path oldFile, Path newFile)
+      throws FileAccessException {
     try {
-      long differs = Files.mismatch(was, is);
-      if (differs < 0) {
+      long mismatchOffset = Files.mismatch(oldFile, newFile);
+      if (mismatchOffset < 0) {
         return Optional.empty();
       }
-      List<String> before = Files.readAllLines(was, StandardCharsets.UTF_8);
-      List<String> now = Files.readAllLines(is, StandardCharsets.UTF_8);
+      List<String> before = Files.readAllLines(oldFile, StandardCharsets.UTF_8);
+      List<String> now = Files.readAllLines(newFile, StandardCharsets.UTF_8);
       int line = 0;
       while (line < Math.min(before.size(), now.size()) && before.get(line).equals(now.get(line))) {
         line++;
       }
       return Optional.of(
           "history.jsonl differs from %s in line %d: it was %s, and now is %s"
-              .formatted(was, line + 1, at(before, line), at(now, line)));
+              .formatted(oldFile, line + 1, lineAt(before, line), lineAt(now, line)));
     } catch (IOException e) {
-      throw FileAccessException.reading(was, e);
+      throw FileAccessException.reading(oldFile, e);
     }
   }
 
-  private static String at(List<String> lines, int line) {
+  private static String lineAt(List<String> lines, int line) {
     return line < lines.size() ? lines.get(line) : "the end of the file";
   }
 }

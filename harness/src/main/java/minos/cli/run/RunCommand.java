@@ -72,7 +72,7 @@ import picocli.CommandLine.Spec;
       "  minos run --in sim --flaw RD01 --time 60s        plant a bug: stale reads"
     })
 public final class RunCommand implements Callable<Integer> {
-  private static final int SEEDS = 1_000_000;
+  private static final int SEED_BOUND = 1_000_000;
 
   private final RealTime clock = new RealTime();
   private final Console console;
@@ -83,7 +83,7 @@ public final class RunCommand implements Callable<Integer> {
 
   @Spec private @Nullable CommandSpec command;
 
-  @Mixin private RunOptionsMixin typed = new RunOptionsMixin(RunOptions.all());
+  @Mixin private RunOptionsMixin runOptions = new RunOptionsMixin(RunOptions.all());
 
   @Mixin private ResultsOption results = new ResultsOption();
 
@@ -108,20 +108,20 @@ public final class RunCommand implements Callable<Integer> {
 
   @Mixin private DeprecatedSearchOption search = new DeprecatedSearchOption();
 
-  /**
-   * Whether a run has already had its cluster; if so, the following runs must not change to another
-   * world.
-   */
-  private boolean began;
+  /** Whether a run has already completed; if so, later runs must not fall back to another world. */
+  private boolean hasCompletedRun;
 
   public RunCommand(Console console, InstalledExtensions extensions) {
     this(console, extensions, RunDescription.EMPTY, true, folder -> {});
   }
 
   /**
-   * @param preset the options that hold unless the command line has others
-   * @param isRepeatable false if the command line does not know the store, such as one of a test
-   * @param onReport gets the folder of each run that has a report
+   * Creates the command with preset options.
+   *
+   * @param preset the options that apply unless the command line overrides them
+   * @param isRepeatable false if the command line cannot name the store, such as a store defined in
+   *     a test
+   * @param onReport receives the folder of each run that has a report
    */
   public RunCommand(
       Console console,
@@ -138,8 +138,8 @@ public final class RunCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws Exception {
-    ResolvedRun run = ResolvedRun.of(typed.values().withDefaults(preset), extensions);
-    takeOwnDefaults(run.system());
+    ResolvedRun run = ResolvedRun.of(runOptions.values().withDefaults(preset), extensions);
+    applyCommandDefaults(run.system());
     secondOpinion.validate(run.workload());
     ArgumentChecks.requirePositive("--runs", runs);
     search.validate(console);
@@ -149,7 +149,7 @@ public final class RunCommand implements Callable<Integer> {
               + " them");
     }
     warnAboutNodes(run.system(), run.nodes());
-    FaultOptions.ignoredKeys(run.options()).ifPresent(console::complain);
+    FaultOptions.ignoredKeysWarning(run.options()).ifPresent(console::complain);
     WorldChoice choice = chosenWorld(run);
     try (Knossos knossos = secondOpinion.start()) {
       reports.replaceOldReports();
@@ -158,14 +158,18 @@ public final class RunCommand implements Callable<Integer> {
     }
   }
 
-  /** A system may also have defaults for the options of this command alone, such as runs. */
-  private void takeOwnDefaults(SystemUnderTest system) {
-    Map<String, String> own = new HashMap<>(system.defaultOptions());
-    own.keySet().removeIf(name -> RunOptions.named(name).isPresent());
-    if (command != null && !own.isEmpty()) {
+  /**
+   * Applies the system's defaults for options that only this command has, such as {@code --runs}.
+   */
+  private void applyCommandDefaults(SystemUnderTest system) {
+    Map<String, String> commandDefaults = new HashMap<>(system.defaultOptions());
+    commandDefaults.keySet().removeIf(name -> RunOptions.named(name).isPresent());
+    if (command != null && !commandDefaults.isEmpty()) {
       CommandLine line = command.root().commandLine();
       line.setDefaultValueProvider(it ->
-          it instanceof OptionSpec option ? own.get(option.longestName().substring(2)) : null);
+          it instanceof OptionSpec option
+              ? commandDefaults.get(option.longestName().substring(2))
+              : null);
       line.parseArgs(line.getParseResult().originalArgs().toArray(String[]::new));
     }
   }
@@ -178,14 +182,14 @@ public final class RunCommand implements Callable<Integer> {
     long seed = run.options().find(RunOptions.SEED).orElseGet(RunCommand::freshSeed);
     try {
       return execute(
-          run.request(choice.world(), seed, results.folder()).confirmedBy(knossos), choice);
+          run.request(choice.world(), seed, results.folder()).withKnossos(knossos), choice);
     } catch (ClusterFailed e) {
-      if (began || needsContainers(run.options()) || !choice.mayFallBack(run.system())) {
+      if (hasCompletedRun || needsContainers(run.options()) || !choice.mayFallBack(run.system())) {
         throw e;
       }
       WorldChoice simulation = WorldChoice.simulationFor(String.valueOf(e.getMessage()));
       return execute(
-          run.request(simulation.world(), seed, results.folder()).confirmedBy(knossos), simulation);
+          run.request(simulation.world(), seed, results.folder()).withKnossos(knossos), simulation);
     }
   }
 
@@ -213,33 +217,37 @@ public final class RunCommand implements Callable<Integer> {
   }
 
   private int executeOne(RunRequest request) throws FileAccessException, ClusterFailed {
-    RunSuiteReportWriter reported = new RunSuiteReportWriter(request.system().storeName());
+    RunSuiteReportWriter reportWriter = new RunSuiteReportWriter(request.system().storeName());
     long startNanos = clock.nanos();
     FinishedRun finished;
     try {
       finished = new ConsoleTestRun(console, this::repeatCommand, verbose).execute(request);
     } catch (ClusterFailed e) {
-      // A suite that has started this process may skip the case then.
-      if (reports.isRequested() && FaultUnavailableException.caused(e)) {
-        long wall = clock.nanos() - startNanos;
-        reported.add(
-            request.test(), request.failFast(), request.limits(), CaseRunResultFactory.of(e, wall));
-        reports.write(reported.report(1, Duration.ofNanos(wall)), results.folder(), console);
+      // This report lets a suite that started this process skip the case.
+      if (reports.isRequested() && FaultUnavailableException.isCauseOf(e)) {
+        long wallNanos = clock.nanos() - startNanos;
+        reportWriter.add(
+            request.test(),
+            request.failFast(),
+            request.limits(),
+            CaseRunResultFactory.of(e, wallNanos));
+        reports.write(
+            reportWriter.report(1, Duration.ofNanos(wallNanos)), results.folder(), console);
       }
       throw e;
     }
     onReport.accept(finished.folder().path());
     if (reports.isRequested()) {
-      long wall = clock.nanos() - startNanos;
-      reported.add(
+      long wallNanos = clock.nanos() - startNanos;
+      reportWriter.add(
           finished.info(),
           CaseRunResultFactory.of(
               finished,
               request.system().storeName(),
               RunReport.of(finished),
               results.folder(),
-              wall));
-      reports.write(reported.report(1, Duration.ofNanos(wall)), results.folder(), console);
+              wallNanos));
+      reports.write(reportWriter.report(1, Duration.ofNanos(wallNanos)), results.folder(), console);
     }
     return ExitCode.of(finished.outcome().validity());
   }
@@ -252,14 +260,14 @@ public final class RunCommand implements Callable<Integer> {
 
   /** A new seed, short enough to type. */
   private static long freshSeed() {
-    return new Seed(WallClock.now().hashCode()).below(SEEDS);
+    return new Seed(WallClock.now().hashCode()).below(SEED_BOUND);
   }
 
   private static WorldChoice chosenWorld(ResolvedRun run) throws BadArguments, ClusterFailed {
     WorldChoice choice = WorldChoice.of(run.system(), run.options().world().orElse(null));
     if (!choice.world().runsImages() && needsContainers(run.options())) {
       throw new ClusterFailed(
-          "--keep and --image need containers, which are not available: " + choice.why());
+          "--keep and --image need containers, which are not available: " + choice.reason());
     }
     return choice;
   }
@@ -271,7 +279,7 @@ public final class RunCommand implements Callable<Integer> {
                 store,
                 test.deployment().nodes(),
                 choice.world().label(),
-                choice.why(),
+                choice.reason(),
                 test.clients().workload(),
                 faultsInWords(test.faults()),
                 Durations.label(test.time()),
@@ -287,7 +295,7 @@ public final class RunCommand implements Callable<Integer> {
   }
 
   private int executeMany(RunRequest first) throws FileAccessException, ClusterFailed {
-    RunSuiteReportWriter reported = new RunSuiteReportWriter(first.system().storeName());
+    RunSuiteReportWriter reportWriter = new RunSuiteReportWriter(first.system().storeName());
     boolean simulated = first.test().isSimulated();
     int cores = Runtime.getRuntime().availableProcessors();
     int threads = simulated ? Math.min(runs, cores) : 1;
@@ -297,20 +305,21 @@ public final class RunCommand implements Callable<Integer> {
     RepeatedRuns batch = new RepeatedRuns(first, runs, threads, listener);
     ConsoleTestRun.onInterrupt(status, "no further run starts", batch::stop, batch::abandon);
     String checker = first.run().checker().name();
-    RepeatedRunsPrinter text = new RepeatedRunsPrinter(console, Headline.property(checker));
+    RepeatedRunsPrinter printer = new RepeatedRunsPrinter(console, Headline.property(checker));
     long startNanos = clock.nanos();
     batch.run(result -> {
       status.clear();
-      began = true;
-      text.print(result, isRepeatable);
+      hasCompletedRun = true;
+      printer.print(result, isRepeatable);
       result.report().ifPresent(report -> onReport.accept(Path.of(report.folder())));
-      reported.add(result.info(), result.attempt());
+      reportWriter.add(result.info(), result.attempt());
     });
-    long wall = clock.nanos() - startNanos;
-    text.printSummary(runs, wall, threads);
+    long wallNanos = clock.nanos() - startNanos;
+    printer.printSummary(runs, wallNanos, threads);
     if (reports.isRequested()) {
-      reports.write(reported.report(runs, Duration.ofNanos(wall)), results.folder(), console);
+      reports.write(
+          reportWriter.report(runs, Duration.ofNanos(wallNanos)), results.folder(), console);
     }
-    return ExitCode.of(text.worst(runs));
+    return ExitCode.of(printer.worst(runs));
   }
 }

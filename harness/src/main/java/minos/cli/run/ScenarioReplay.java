@@ -29,20 +29,19 @@ import minos.untested.NotTested;
 import minos.untested.NotTestedText;
 
 /**
- * Repeats a scenario often enough to tell whether its failure is gone, and says what the result
- * means.
+ * Repeats a scenario often enough to decide whether its failure is gone, and explains the result.
  */
 record ScenarioReplay(Console console, Scenario scenario) {
   private static final int RUNS_MIN = 10;
   private static final int RUNS_MAX = 100;
 
-  /** Returns the exit code. */
+  /** Repeats the scenario, prints the result, and returns the exit code. */
   int run(RunRequest first, Optional<Integer> times) throws FileAccessException, ClusterFailed {
-    int count = times.orElseGet(this::needed);
-    scenario.about().forEach(line -> console.say("  " + Paint.harmless(line)));
+    int count = times.orElseGet(this::requiredRuns);
+    scenario.description().forEach(line -> console.say("  " + Paint.harmless(line)));
     // One hiccup of the machine in forty runs must not make git bisect skip a commit.
-    int spare = times.isEmpty() ? count / 4 : 0;
-    RepeatedRuns runs = new RepeatedRuns(first, count + spare, 1, RunListener.NONE);
+    int spareRuns = times.isEmpty() ? count / 4 : 0;
+    RepeatedRuns runs = new RepeatedRuns(first, count + spareRuns, 1, RunListener.NONE);
     ConsoleTestRun.onInterrupt(
         new StatusLine(console, new RealTime()::nanos),
         "no further run begins",
@@ -73,12 +72,13 @@ record ScenarioReplay(Console console, Scenario scenario) {
           .filter(found -> !found.isEmpty())
           .ifPresent(failures::add);
       notTested.add(result.attempt().notTested());
-      // After its finding, further runs could only have confirmed a fix.
-      boolean hasShown =
+      // Stop once the finding has reproduced: further runs serve only to confirm a fix.
+      boolean hasReproduced =
           times.isEmpty()
               && verdicts.size() >= RUNS_MIN
-              && failures.stream().flatMap(List::stream).anyMatch(this::isRecorded);
-      if (hasShown || Collections.frequency(verdicts, Validity.VALID) + failures.size() == count) {
+              && failures.stream().flatMap(List::stream).anyMatch(this::isRecordedFinding);
+      if (hasReproduced
+          || Collections.frequency(verdicts, Validity.VALID) + failures.size() == count) {
         runs.stop();
       }
     });
@@ -95,7 +95,7 @@ record ScenarioReplay(Console console, Scenario scenario) {
     console.say(
         summary(failures.size(), Collections.frequency(verdicts, Validity.VALID), verdicts.size()));
     List<Finding> found = failures.stream().flatMap(List::stream).toList();
-    if (found.stream().noneMatch(this::isRecorded)) {
+    if (found.stream().noneMatch(this::isRecordedFinding)) {
       found.stream()
           .map(Finding::title)
           .distinct()
@@ -104,7 +104,7 @@ record ScenarioReplay(Console console, Scenario scenario) {
     }
   }
 
-  private boolean isRecorded(Finding found) {
+  private boolean isRecordedFinding(Finding found) {
     return scenario
         .finding()
         .map(it -> it.equals(found.fingerprint()) || it.equals(found.symptomClass().fingerprint()))
@@ -119,21 +119,21 @@ record ScenarioReplay(Console console, Scenario scenario) {
       return Validity.INVALID;
     }
     boolean canConfirm =
-        Collections.frequency(verdicts, Validity.VALID) >= planned && scenario.failed() > 0;
+        Collections.frequency(verdicts, Validity.VALID) >= planned && scenario.failedRuns() > 0;
     return canConfirm ? Validity.VALID : Validity.UNKNOWN;
   }
 
-  /** The lowest rate of failures that fits the recorded runs. */
+  /** The lowest failure rate that is consistent with the recorded runs. */
   private double lowestRate() {
-    return ConfidenceInterval.of(scenario.failed(), scenario.runs()).low();
+    return ConfidenceInterval.of(scenario.failedRuns(), scenario.runs()).low();
   }
 
-  int needed() {
+  int requiredRuns() {
     return lowestRate() == 0
         ? RUNS_MIN
         : Math.clamp(
-            ConfidenceInterval.of(scenario.failed(), scenario.runs())
-                .missesToRuleOut(Scenario.DOUBT),
+            ConfidenceInterval.of(scenario.failedRuns(), scenario.runs())
+                .missesToRuleOut(Scenario.FALSE_CONFIRMATION_RISK),
             RUNS_MIN,
             RUNS_MAX);
   }
@@ -141,13 +141,13 @@ record ScenarioReplay(Console console, Scenario scenario) {
   String summary(int failed, int valid, int runs) {
     String counts =
         "failed %d of %d before, %d of %d now"
-            .formatted(scenario.failed(), scenario.runs(), failed, runs);
+            .formatted(scenario.failedRuns(), scenario.runs(), failed, runs);
     if (failed > 0) {
       return counts + ": the failure is still there";
     }
     String unknown =
         valid == runs ? "" : "; %d ended as unknown, and prove nothing".formatted(runs - valid);
-    return scenario.failed() == 0 || valid == 0
+    return scenario.failedRuns() == 0 || valid == 0
         ? counts + ": that says nothing about a fix" + unknown
         : String.format(
             Locale.ROOT,

@@ -70,16 +70,17 @@ public final class TraceCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws BadArguments, FileAccessException, ClusterFailed {
-    long begin = from == null ? 0 : from.toNanos();
+    long startNanos = from == null ? 0 : from.toNanos();
     OptionalLong chosenEnd = to == null ? OptionalLong.empty() : OptionalLong.of(to.toNanos());
-    BadArguments.unless(chosenEnd.orElse(Long.MAX_VALUE) > begin, "--to must be later than --from");
-    RecordedRun recorded = RecordedRun.in(RunFolder.open(results.folder(), run));
-    TraceWindow window = TraceWriter.window(recorded, begin, chosenEnd);
+    BadArguments.unless(
+        chosenEnd.orElse(Long.MAX_VALUE) > startNanos, "--to must be later than --from");
+    RecordedRun recorded = RecordedRun.read(RunFolder.open(results.folder(), run));
+    TraceWindow window = TraceWriter.window(recorded, startNanos, chosenEnd);
     StatusLine status = new StatusLine(console, new RealTime()::nanos);
     RunTrace trace = trace(recorded, window, status);
     long end = chosenEnd.orElse(trace.end());
-    BadArguments.unless(end > begin, "--from must be before the end of the run");
-    int omitted = TraceWriter.write(recorded, trace, begin, end);
+    BadArguments.unless(end > startNanos, "--from must be before the end of the run");
+    int omitted = TraceWriter.write(recorded, trace, startNanos, end);
     status.clear();
     if (omitted > 0) {
       console.say(
@@ -95,8 +96,8 @@ public final class TraceCommand implements Callable<Integer> {
         "%,d events: %s and %s"
             .formatted(
                 trace.events().size() + trace.history().size(),
-                folder.resolve(TraceWriter.PAGE),
-                folder.resolve(TraceWriter.LINES)));
+                folder.resolve(TraceWriter.HTML_FILE),
+                folder.resolve(TraceWriter.NDJSON_FILE)));
     return ExitCode.VALID;
   }
 
@@ -107,7 +108,7 @@ public final class TraceCommand implements Callable<Integer> {
       if (!window.isWhole()) {
         status.phase("reading the logs");
       }
-      return TraceWriter.recorded(recorded, window);
+      return TraceWriter.readRecorded(recorded, window);
     }
     LongConsumer progress =
         window.isWhole()
@@ -122,6 +123,6 @@ public final class TraceCommand implements Callable<Integer> {
     status.warning(
         "this version of Minos repeats the run differently, so its messages are unknown; the trace"
             + " shows the recorded logs");
-    return TraceWriter.recorded(recorded, window);
+    return TraceWriter.readRecorded(recorded, window);
   }
 }

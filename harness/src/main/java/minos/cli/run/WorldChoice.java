@@ -11,31 +11,37 @@ import org.jspecify.annotations.Nullable;
 /**
  * Where a run takes place (containers, simulation or processes), and why there.
  *
- * @param why the reason in a few words
- * @param asked whether the user chose it
+ * @param reason the reason in a few words
+ * @param isUserChoice whether the user chose it
  */
-record WorldChoice(World world, String why, boolean asked) {
+record WorldChoice(World world, String reason, boolean isUserChoice) {
   /**
    * Chooses the world that the user named, otherwise containers if they are available, then the
    * simulation, then processes.
    *
-   * @param asked the world that the user chose, or null
+   * @param requested the world that the user chose, or null
    * @throws ClusterFailed if no run can take place there, for example for lack of containers
    */
-  static WorldChoice of(SystemUnderTest system, @Nullable World asked)
+  static WorldChoice of(SystemUnderTest system, @Nullable World requested)
       throws BadArguments, ClusterFailed {
-    if (asked != null) {
-      if (!system.worlds().contains(asked)) {
-        throw new BadArguments(system.name() + " does not run in " + asked.label() + "; drop --in");
+    if (requested != null) {
+      if (!system.worlds().contains(requested)) {
+        throw new BadArguments(
+            system.name() + " does not run in " + requested.label() + "; drop --in");
       }
-      Optional<String> obstacle = obstacle(system, asked);
+      Optional<String> obstacle = whyUnavailable(system, requested);
       if (obstacle.isPresent()) {
         throw new ClusterFailed(
-            "cannot run in " + asked.label() + ": " + obstacle.get() + instead(system, asked));
+            "cannot run in "
+                + requested.label()
+                + ": "
+                + obstacle.get()
+                + simulationHint(system, requested));
       }
       // Stores with versions run as processes unless the user chose something else.
-      boolean usual = asked.label().equals(system.defaultOptions().get("in"));
-      return new WorldChoice(asked, usual ? asked.summary() : "as requested", true);
+      boolean isSystemDefault = requested.label().equals(system.defaultOptions().get("in"));
+      return new WorldChoice(
+          requested, isSystemDefault ? requested.summary() : "as requested", true);
     }
     Optional<String> obstacle = Optional.empty();
     if (system.worlds().size() == 1 && system.worlds().stream().allMatch(World::isRemote)) {
@@ -46,7 +52,7 @@ record WorldChoice(World world, String why, boolean asked) {
         return new WorldChoice(
             world, obstacle.map("no containers: "::concat).orElse(world.summary()), false);
       }
-      obstacle = obstacle(system, world);
+      obstacle = whyUnavailable(system, world);
       if (obstacle.isEmpty()) {
         return new WorldChoice(world, world.summary(), false);
       }
@@ -62,10 +68,10 @@ record WorldChoice(World world, String why, boolean asked) {
 
   /** Whether the run may fall back to the simulation if its containers fail to start. */
   boolean mayFallBack(SystemUnderTest system) {
-    return !asked && world.runsImages() && system.worlds().contains(World.SIM);
+    return !isUserChoice && world.runsImages() && system.worlds().contains(World.SIM);
   }
 
-  private static Optional<String> obstacle(SystemUnderTest system, World world) {
+  private static Optional<String> whyUnavailable(SystemUnderTest system, World world) {
     try {
       return system.unavailable(world);
     } catch (NoClassDefFoundError e) {
@@ -73,7 +79,9 @@ record WorldChoice(World world, String why, boolean asked) {
     }
   }
 
-  private static String instead(SystemUnderTest system, World asked) {
-    return asked.runsImages() && system.worlds().contains(World.SIM) ? " (or use --in sim)" : "";
+  private static String simulationHint(SystemUnderTest system, World requested) {
+    return requested.runsImages() && system.worlds().contains(World.SIM)
+        ? " (or use --in sim)"
+        : "";
   }
 }

@@ -29,7 +29,7 @@ import minos.text.MinosCommandName;
 /** Shrinks a run of the user's programs, in processes or containers. */
 record ProgramRunShrink(Console console, ShrinkDeadline deadline, ResultsOption results) {
 
-  /** Returns the exit code. */
+  /** Shrinks the run's first finding, and returns the exit code. */
   int run(RecordedRun recorded, Workload workload, SystemUnderTest system)
       throws FileAccessException {
     List<Finding> findings = RecordedFailure.findings(recorded, workload, deadline);
@@ -42,27 +42,27 @@ record ProgramRunShrink(Console console, ShrinkDeadline deadline, ResultsOption 
   }
 
   private int shrink(RecordedRun recorded, RecordedFailure failure) throws FileAccessException {
-    Finding wanted = failure.wanted();
+    Finding targetFinding = failure.targetFinding();
     ShrinkProgress progress = new ShrinkProgress(console, deadline);
-    progress.begin(failure.whole(), failure.runsAtATime());
-    progress.say("keeping the " + Paint.harmless(wanted.title()));
+    progress.printHeader(failure.originalRun(), failure.parallelism());
+    progress.printLine("keeping the " + Paint.harmless(targetFinding.title()));
     try (TemporaryResultsFolder files = TemporaryResultsFolder.create()) {
 
       ConsoleTestRun.onInterrupt(
           progress.status(),
           "the smallest run that has failed is kept",
-          deadline::bringForward,
+          deadline::expireNow,
           () -> {});
-      RecordedFailure.Shrunk shrunk = failure.shrink(false, files, deadline, progress);
+      RecordedFailure.ShrinkOutcome shrunk = failure.shrink(false, files, deadline, progress);
       RealTrials.Result<Optional<FinishedRun>> result = shrunk.result();
-      progress.end(result.smallest().schedule(), shrunk.runs(), shrunk.isComplete());
+      progress.printSummary(result.smallest().schedule(), shrunk.runs(), shrunk.isComplete());
       if (result.repeats() > 0) {
-        progress.say(
+        progress.printLine(
             "repeated, it failed in %d of %d runs"
                 .formatted(result.failedRepeats(), result.repeats()));
       }
-      progress.say("");
-      reportOthers(shrunk.others(), files, recorded.folder().path());
+      progress.printLine("");
+      reportOtherFindings(shrunk.otherFindingRuns(), files, recorded.folder().path());
       Optional<FinishedRun> smallest = result.smallest().recording();
       if (smallest.isEmpty()) {
         console.complain(
@@ -70,34 +70,38 @@ record ProgramRunShrink(Console console, ShrinkDeadline deadline, ResultsOption 
         return ExitCode.UNKNOWN;
       }
       results.prepare(console);
-      String how = how(recorded.folder().path(), failure.whole(), result);
-      FinishedRun kept = files.keep(smallest.get(), how, results.folder());
+      String shrinkNote = shrinkNote(recorded.folder().path(), failure.originalRun(), result);
+      FinishedRun kept = files.moveToResults(smallest.get(), shrinkNote, results.folder());
       new ConsoleTestRun(console).report(kept);
-      keepScenario(kept, wanted, shrunk);
+      keepScenario(kept, targetFinding, shrunk);
       return ExitCode.INVALID;
     }
   }
 
-  /** Keeps a run for each other finding that a smaller schedule has had instead. */
-  private void reportOthers(
+  /** Keeps and reports a run for each other finding that appeared during shrinking. */
+  private void reportOtherFindings(
       Map<String, FinishedRun> others, TemporaryResultsFolder files, Path original)
       throws FileAccessException {
     for (Map.Entry<String, FinishedRun> other : others.entrySet()) {
       results.prepare(console);
       FinishedRun kept =
-          files.keep(other.getValue(), "Found while shrinking " + original + ".", results.folder());
+          files.moveToResults(
+              other.getValue(), "Found while shrinking " + original + ".", results.folder());
       console.say("Another finding, the " + Paint.harmless(other.getKey()));
       console.print(TerminalReport.brief(RunReportWriter.write(kept), console.columns(), true));
       console.say("");
     }
   }
 
-  private void keepScenario(FinishedRun kept, Finding wanted, RecordedFailure.Shrunk shrunk)
+  private void keepScenario(
+      FinishedRun kept, Finding targetFinding, RecordedFailure.ShrinkOutcome shrunk)
       throws FileAccessException {
     RealTrials.Result<?> result = shrunk.result();
     Scenario scenario =
         shrunk
-            .scenario(Optional.of(wanted.fingerprint()).filter(any -> wanted.isIdentified()))
+            .scenario(
+                Optional.of(targetFinding.fingerprint())
+                    .filter(any -> targetFinding.hasSpecificSignature()))
             .orElseThrow();
     kept.folder().write(Scenario.FILE, scenario.toJson());
     console.say("");
@@ -108,7 +112,7 @@ record ProgramRunShrink(Console console, ShrinkDeadline deadline, ResultsOption 
                     ? ""
                     : ", which failed in %d of %d runs"
                         .formatted(result.failedRepeats(), result.repeats())));
-    scenario.about().forEach(line -> console.say("  " + line));
+    scenario.description().forEach(line -> console.say("  " + line));
     if (result.smallest().schedule().faults().stream().anyMatch(it -> it.leader().isPresent())) {
       console.say("The names stand for roles, which other nodes may have in a run.");
     }
@@ -123,14 +127,15 @@ record ProgramRunShrink(Console console, ShrinkDeadline deadline, ResultsOption 
         "  %s replay %s"
             .formatted(
                 MinosCommandName.get(),
-                ShellText.word(kept.folder().path().resolve(Scenario.FILE).toString())));
+                ShellText.quote(kept.folder().path().resolve(Scenario.FILE).toString())));
   }
 
   /**
    * Describes how the run was shrunk and how often it fails, since it may pass when it is repeated.
    */
-  private static String how(Path original, FailedRun<?> whole, RealTrials.Result<?> result) {
-    String from = ScheduleSizeText.shrunkFrom(original, whole.schedule());
+  private static String shrinkNote(
+      Path original, FailedRun<?> originalRun, RealTrials.Result<?> result) {
+    String from = ScheduleSizeText.shrunkFrom(original, originalRun.schedule());
     return result.repeats() == 0
         ? from
         : "%s Repeated, it failed in %d of %d runs."

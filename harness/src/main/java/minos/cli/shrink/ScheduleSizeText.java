@@ -11,29 +11,29 @@ final class ScheduleSizeText {
   private ScheduleSizeText() {}
 
   static String of(RunSchedule schedule) {
-    List<String> all = new ArrayList<>();
-    if (schedule.load().isEmpty()) {
-      all.add(count(schedule.operations(), "operation"));
+    List<String> parts = new ArrayList<>();
+    if (schedule.generatedLoad().isEmpty()) {
+      parts.add(count(schedule.operationCount(), "operation"));
     }
-    all.add(count(schedule.faults().size(), "fault"));
+    parts.add(count(schedule.faults().size(), "fault"));
     schedule
-        .mishaps()
-        .ifPresent(mishaps -> all.add(count(mishaps.size(), "message") + " lost or late"));
-    all.add(count(schedule.nodes(), "node"));
-    if (schedule.load().isEmpty()) {
-      all.add(count(schedule.activeClients().size(), "client"));
+        .messageFaults()
+        .ifPresent(mishaps -> parts.add(count(mishaps.size(), "message") + " lost or late"));
+    parts.add(count(schedule.nodes(), "node"));
+    if (schedule.generatedLoad().isEmpty()) {
+      parts.add(count(schedule.activeClients().size(), "client"));
     }
-    all.add(Durations.readable(schedule.end()));
-    schedule.load().ifPresent(load -> all.add("repeated for " + Durations.label(load)));
-    return String.join(", ", all);
+    parts.add(Durations.readable(schedule.end()));
+    schedule.generatedLoad().ifPresent(load -> parts.add("repeated for " + Durations.label(load)));
+    return String.join(", ", parts);
   }
 
-  /** Returns the sentence in reports that names the run from which this smaller one was shrunk. */
+  /** Returns the sentence that names the original run in the report of a shrunk run. */
   static String shrunkFrom(Path original, RunSchedule schedule) {
     return "Shrunk from %s (%s).".formatted(original, of(schedule));
   }
 
-  static String count(int number, String what) {
-    return "%,d %s%s".formatted(number, what, number == 1 ? "" : "s");
+  static String count(int number, String noun) {
+    return "%,d %s%s".formatted(number, noun, number == 1 ? "" : "s");
   }
 }

@@ -84,7 +84,7 @@ public final class ShrinkCommand implements Callable<Integer> {
   public Integer call() throws BadArguments, FileAccessException, ClusterFailed {
     BadArguments.unless(!budget.isZero(), "--budget 0s: must be longer than 0, such as 60s");
     ShrinkDeadline deadline = new ShrinkDeadline(clock, budget);
-    RecordedRun recorded = RecordedRun.in(folder());
+    RecordedRun recorded = RecordedRun.read(folder());
     Test test = recorded.info().test();
     SystemUnderTest system = extensions.system(test.deployment());
     Workload workload = extensions.workload(test);
@@ -114,8 +114,8 @@ public final class ShrinkCommand implements Callable<Integer> {
    * although clients saw nothing.
    */
   private static boolean isValid(RunFolder folder) throws FileAccessException {
-    boolean mayFailInside =
+    boolean mayViolateInvariant =
         RunInfo.read(folder).test().isSimulated() && Files.exists(folder.history());
-    return !mayFailInside && VerdictJson.validity(folder).equals(Optional.of(Validity.VALID));
+    return !mayViolateInvariant && VerdictJson.validity(folder).equals(Optional.of(Validity.VALID));
   }
 }

@@ -12,9 +12,12 @@ import minos.shrink.ShrinkDeadline;
 import minos.time.Durations;
 import minos.time.RealTime;
 
-/** Prints a line for each run of a shrink: whether it failed, what was left, and what was tried. */
+/**
+ * Prints a line for each shrinking trial: whether it failed, the size of its schedule, and the
+ * reduction that was tried.
+ */
 final class ShrinkProgress implements RealTrials.Listener {
-  private static final int WHY_MAX = 100;
+  private static final int REASON_LENGTH_MAX = 100;
   private static final long SILENCE_MAX_NANOS = 15_000_000_000L;
 
   private final Console console;
@@ -32,17 +35,19 @@ final class ShrinkProgress implements RealTrials.Listener {
     return status;
   }
 
-  void begin(FailedRun<?> recorded, int together) {
-    say(ScheduleSizeText.of(recorded.schedule()));
-    int core = recorded.contradiction().size();
-    say(
+  void printHeader(FailedRun<?> recorded, int parallelism) {
+    printLine(ScheduleSizeText.of(recorded.schedule()));
+    int contradictionSize = recorded.contradiction().size();
+    printLine(
         "%s%s, for at most %s"
             .formatted(
-                core == 0
+                contradictionSize == 0
                     ? ""
                     : "%s contradict each other; "
-                        .formatted(ScheduleSizeText.count(core, "operation")),
-                together == 1 ? "one run after the other" : "up to " + together + " runs at a time",
+                        .formatted(ScheduleSizeText.count(contradictionSize, "operation")),
+                parallelism == 1
+                    ? "one run after the other"
+                    : "up to " + parallelism + " runs at a time",
                 Durations.readable(deadline.budgetNanos())));
   }
 
@@ -59,12 +64,13 @@ final class ShrinkProgress implements RealTrials.Listener {
       if (cutOff) {
         return;
       }
-      note = Paint.harmless(why.substring(0, Math.min(why.length(), WHY_MAX)));
+      note = Paint.harmless(why.substring(0, Math.min(why.length(), REASON_LENGTH_MAX)));
     }
-    // A run that failed was stopped then, so it has executed less than it should.
-    RunSchedule left =
+    // A failed run stops at its failure, so it executed only part of its schedule.
+    RunSchedule executed =
         ending instanceof Ending.Failed<?>(FailedRun<?> run) ? run.schedule() : schedule;
-    say("%8s  %-9s  %-52s  %s".formatted(elapsed(), result, ScheduleSizeText.of(left), note));
+    printLine(
+        "%8s  %-9s  %-52s  %s".formatted(elapsed(), result, ScheduleSizeText.of(executed), note));
   }
 
   @Override
@@ -73,19 +79,21 @@ final class ShrinkProgress implements RealTrials.Listener {
         "%s under way, %s left"
             .formatted(
                 ScheduleSizeText.count(active, "run"),
-                Durations.readable(Math.max(0, deadline.leftNanos())));
+                Durations.readable(Math.max(0, deadline.remainingNanos())));
     if (console.live()) {
       status.at(runs, "");
-    } else if (leftAtLastLine - deadline.leftNanos() >= SILENCE_MAX_NANOS) {
-      say("%8s  %s".formatted(elapsed(), runs));
+    } else if (leftAtLastLine - deadline.remainingNanos() >= SILENCE_MAX_NANOS) {
+      printLine("%8s  %s".formatted(elapsed(), runs));
     }
   }
 
   /**
-   * @param isComplete whether everything smaller was tried
+   * Prints the size of the smallest failing run.
+   *
+   * @param isComplete whether all smaller candidates were tried
    */
-  void end(RunSchedule smallest, long runs, boolean isComplete) {
-    say(
+  void printSummary(RunSchedule smallest, long runs, boolean isComplete) {
+    printLine(
         String.format(
             Locale.ROOT,
             "smallest failing run after %s and %,d runs: %s%s",
@@ -95,13 +103,13 @@ final class ShrinkProgress implements RealTrials.Listener {
             isComplete ? "" : "; a larger --budget may find a smaller one"));
   }
 
-  void say(String line) {
+  void printLine(String line) {
     status.clear();
     console.say(line);
-    leftAtLastLine = deadline.leftNanos();
+    leftAtLastLine = deadline.remainingNanos();
   }
 
   String elapsed() {
-    return Durations.readable(deadline.budgetNanos() - deadline.leftNanos());
+    return Durations.readable(deadline.budgetNanos() - deadline.remainingNanos());
   }
 }

@@ -32,11 +32,11 @@ import minos.time.Durations;
 /** Shrinks a simulated run, whose failure can be repeated exactly. */
 record SimulatedRunShrink(Console console, ShrinkDeadline deadline, ResultsOption results) {
 
-  /** Returns the exit code. */
+  /** Shrinks the run, and returns the exit code. */
   int run(RecordedRun recorded, Workload workload, SystemUnderTest system)
       throws FileAccessException, ClusterFailed {
 
-    Optional<FailureReproducer.Reproduction> found =
+    Optional<FailureReproducer.Reproduction> reproduction =
         FailureReproducer.reproduce(
             recorded.info().testAsRun(),
             recorded.history(),
@@ -44,7 +44,7 @@ record SimulatedRunShrink(Console console, ShrinkDeadline deadline, ResultsOptio
             workload,
             system,
             deadline::isOver);
-    if (found.isEmpty()) {
+    if (reproduction.isEmpty()) {
       console.complain(
           recorded.folder().path()
               + (deadline.isOver()
@@ -54,73 +54,76 @@ record SimulatedRunShrink(Console console, ShrinkDeadline deadline, ResultsOptio
                   : ": the run does not fail when it is repeated, so there is nothing to shrink"));
       return ExitCode.UNKNOWN;
     }
-    RunSchedule least = smallest(found.get());
-    FailureReproducer failing = found.get().failing();
+    RunSchedule smallestSchedule = shrink(reproduction.get());
+    FailureReproducer reproducer = reproduction.get().reproducer();
     Path original = recorded.folder().path();
-    RunnableTest pattern = new RunnableTest(recorded.info().test(), workload, system);
+    RunnableTest baseTest = new RunnableTest(recorded.info().test(), workload, system);
     results.prepare(console);
-    // These come first, so that the smallest run is the latest one.
-    for (var other : failing.others().entrySet()) {
+    // The other findings run first, so that the smallest run becomes the latest run.
+    for (var other : reproducer.otherFailures().entrySet()) {
       FinishedRun kept =
           new RunExecution(
-                  request(pattern, other.getValue().schedule(), other.getValue().detector()),
+                  request(baseTest, other.getValue().schedule(), other.getValue().detector()),
                   RunListener.NONE)
               .execute()
-              .shrunk("Found while shrinking " + original + ".");
+              .markAsShrunk("Found while shrinking " + original + ".");
       console.say("Another finding, the " + Paint.harmless(other.getKey()));
       console.print(TerminalReport.brief(RunReportWriter.write(kept), console.columns(), true));
       console.say("");
     }
-    ConsoleTestRun smallest = new ConsoleTestRun(console);
+    ConsoleTestRun consoleRun = new ConsoleTestRun(console);
     FinishedRun finished =
-        smallest
-            .executeWithoutReport(request(pattern, least, failing.detector()))
-            .shrunk(ScheduleSizeText.shrunkFrom(original, found.get().schedule()));
-    smallest.report(finished);
+        consoleRun
+            .executeWithoutReport(request(baseTest, smallestSchedule, reproducer.detector()))
+            .markAsShrunk(ScheduleSizeText.shrunkFrom(original, reproduction.get().schedule()));
+    consoleRun.report(finished);
     return ExitCode.of(finished.outcome().validity());
   }
 
-  private RunRequest request(RunnableTest pattern, RunSchedule schedule, BugDetector detector) {
-    Test test = schedule.toTest(pattern.test()).checkingNodes(detector != BugDetector.HISTORY);
-    return RunRequest.of(test, pattern.workload(), pattern.system(), results.folder());
+  private RunRequest request(RunnableTest baseTest, RunSchedule schedule, BugDetector detector) {
+    Test test = schedule.toTest(baseTest.test()).withNodeChecks(detector != BugDetector.HISTORY);
+    return RunRequest.of(test, baseTest.workload(), baseTest.system(), results.folder());
   }
 
-  private RunSchedule smallest(FailureReproducer.Reproduction found) {
-    RunSchedule whole = found.schedule();
-    FailureReproducer failing = found.failing();
-    failureMessage(found).ifPresent(console::say);
-    console.say(ScheduleSizeText.of(whole));
-    failing.wanted().ifPresent(it -> console.say("keeping the " + Paint.harmless(it.title())));
+  private RunSchedule shrink(FailureReproducer.Reproduction reproduction) {
+    RunSchedule fullSchedule = reproduction.schedule();
+    FailureReproducer reproducer = reproduction.reproducer();
+    failureMessage(reproduction).ifPresent(console::say);
+    console.say(ScheduleSizeText.of(fullSchedule));
+    reproducer
+        .targetFinding()
+        .ifPresent(it -> console.say("keeping the " + Paint.harmless(it.title())));
     ShrinkProgress progress = new ShrinkProgress(console, deadline);
     Shrinker shrinker =
         new Shrinker(
-            whole,
+            fullSchedule,
             new SimulatedTrials(
-                failing, deadline::isOver, Runtime.getRuntime().availableProcessors()),
-            failing.system().tellsWhoLeads(),
+                reproducer, deadline::isOver, Runtime.getRuntime().availableProcessors()),
+            reproducer.system().tellsWhoLeads(),
             false,
             (what, before, after, trials) ->
                 console.say(
                     "%8s  %-13s  %s"
                         .formatted(progress.elapsed(), what, ScheduleSizeText.of(after))));
-    RunSchedule least = shrinker.run();
-    progress.end(least, shrinker.trials(), !deadline.isOver());
+    RunSchedule smallestSchedule = shrinker.run();
+    progress.printSummary(smallestSchedule, shrinker.trials(), !deadline.isOver());
     console.say("");
-    return least;
+    return smallestSchedule;
   }
 
   /** Names the failure that is being reproduced, unless it is a violation in the history. */
-  private static Optional<String> failureMessage(FailureReproducer.Reproduction found) {
-    return switch (found.failing().detector()) {
+  private static Optional<String> failureMessage(FailureReproducer.Reproduction reproduction) {
+    return switch (reproduction.reproducer().detector()) {
       case HISTORY -> Optional.empty();
-      case INVARIANT -> Optional.of(unseenFailure("the nodes violated their protocol", found));
-      case NODE -> Optional.of(unseenFailure("a node stopped itself", found));
-      case LIVENESS -> Optional.of(unseenFailure("the nodes did not recover", found));
+      case INVARIANT ->
+          Optional.of(unseenFailure("the nodes violated their protocol", reproduction));
+      case NODE -> Optional.of(unseenFailure("a node stopped itself", reproduction));
+      case LIVENESS -> Optional.of(unseenFailure("the nodes did not recover", reproduction));
     };
   }
 
-  private static String unseenFailure(String wrong, FailureReproducer.Reproduction found) {
+  private static String unseenFailure(String problem, FailureReproducer.Reproduction reproduction) {
     return "clients saw no violation, but %s (%s); looking for the smallest run in which that happens"
-        .formatted(wrong, found.title());
+        .formatted(problem, reproduction.title());
   }
 }

@@ -35,44 +35,51 @@ final class CaseAttempts {
   }
 
   /**
-   * Whether to run a case again: after an error or an unknown verdict, if it was not simulated and
-   * has retries left; or if it has not found its bug, which shows only in some runs.
+   * Whether to run a case again. It is retried after an error or an unknown verdict, if it is not
+   * simulated and has retries left; and if it missed its expected bug, which shows only in some
+   * runs.
    *
-   * <p>A store that failed without a wrong answer, such as a server that crashed, is not tried
-   * again: the next run may pass, and would hide that.
+   * <p>A store that failed without a wrong answer, such as by a crash, is not retried: the next run
+   * may pass and hide the failure.
    */
   boolean shouldRetry(int index) {
-    SuiteCase one = rules.cases().get(index);
-    boolean hasBug = one.expects() == SuiteCase.Expectation.INVALID;
+    SuiteCase testCase = rules.cases().get(index);
+    boolean expectsBug = testCase.expectation() == SuiteCase.Expectation.INVALID;
     CaseRunResult last = attempts(index).getLast();
-    if (one.replay().isPresent()) {
-      return shouldReplayAgain(one, attempts(index));
+    if (testCase.replay().isPresent()) {
+      return shouldReplayAgain(testCase, attempts(index));
     }
-    boolean isRetryLeft = !one.isSimulated() && attempts(index).size() <= rules.suite().retries();
+    boolean isRetryLeft =
+        !testCase.isSimulated() && attempts(index).size() <= rules.suite().retries();
     return switch (last.ending()) {
       case INVALID -> false;
-      case VALID -> hasBug && CaseReport.missed(attempts(index)) < one.attempts();
-      case UNKNOWN -> isRetryLeft && (hasBug || last.finding().isEmpty());
+      case VALID -> expectsBug && CaseReport.countMisses(attempts(index)) < testCase.attempts();
+      case UNKNOWN -> isRetryLeft && (expectsBug || last.finding().isEmpty());
       case ERROR, FAULT_UNAVAILABLE -> isRetryLeft;
     };
   }
 
-  /** Until its finding shows, or another that fails the suite, or enough runs have passed. */
-  private boolean shouldReplayAgain(SuiteCase one, List<CaseRunResult> runs) {
+  /**
+   * A replay repeats until its finding reproduces, another finding fails the suite, or enough runs
+   * have passed.
+   */
+  private boolean shouldReplayAgain(SuiteCase testCase, List<CaseRunResult> runs) {
     FindingMatcher matcher = rules.matcher();
-    int passed = CaseReport.missed(runs);
-    return !matcher.showsReplayedFinding(one, runs.getLast())
+    int passed = CaseReport.countMisses(runs);
+    return !matcher.showsReplayedFinding(testCase, runs.getLast())
         && runs.getLast().occurrences().stream()
-            .allMatch(it -> matcher.quarantineOf(one, it).isPresent())
-        && passed < one.attempts()
+            .allMatch(it -> matcher.quarantineOf(testCase, it).isPresent())
+        && passed < testCase.attempts()
         && runs.size() - passed <= passed + rules.suite().retries();
   }
 
   /** The case with the seed of its next attempt. */
   SuiteCase next(int index) {
-    SuiteCase one = rules.cases().get(index);
-    return one.afterMissed(
-        one.replay().isPresent() ? attempts(index).size() : CaseReport.missed(attempts(index)));
+    SuiteCase testCase = rules.cases().get(index);
+    return testCase.forNextAttempt(
+        testCase.replay().isPresent()
+            ? attempts(index).size()
+            : CaseReport.countMisses(attempts(index)));
   }
 
   /** The report of a case after its last attempt. */

@@ -29,7 +29,8 @@ public final class CaseParser {
   }
 
   /**
-   * The options that a suite can set; its clusters are never kept, and it decides when runs end.
+   * The options that a suite can set. A suite never keeps its clusters, and decides itself when
+   * runs end.
    */
   public static List<String> optionNames() {
     return RunOptions.allBut(RunOptions.KEEP, RunOptions.FAIL_FAST).stream()
@@ -46,26 +47,26 @@ public final class CaseParser {
     List<String> key = List.of(name, program);
     SystemUnderTest system = systems.get(key);
     if (system == null) {
-      system = extensions.system(name, ResolvedRun.words(program));
+      system = extensions.system(name, ResolvedRun.splitCommand(program));
       systems.put(key, system);
     }
     return system;
   }
 
-  SystemUnderTest system(SuiteCase one) throws BadArguments {
-    return system(one.option(SuiteCase.SYSTEM), one.option(SuiteCase.PROGRAM));
+  SystemUnderTest system(SuiteCase testCase) throws BadArguments {
+    return system(testCase.option(SuiteCase.SYSTEM), testCase.option(SuiteCase.PROGRAM));
   }
 
   /** Whether the case has a workload that exists, but that its store does not support. */
-  boolean lacksWorkload(SuiteCase one) throws BadArguments {
-    String workload = one.option(RunOptions.WORKLOAD.name());
-    return StoreWorkloads.isInstalled(workload) && system(one).refuses(workload).isPresent();
+  boolean lacksWorkload(SuiteCase testCase) throws BadArguments {
+    String workload = testCase.option(RunOptions.WORKLOAD.name());
+    return StoreWorkloads.isInstalled(workload) && system(testCase).refuses(workload).isPresent();
   }
 
-  StoreDescription.ForSuites described(SuiteCase one) throws BadArguments {
-    return system(one) instanceof DescribedStoreSystem store
-        ? store.forSuites()
-        : StoreDescription.ForSuites.NONE;
+  StoreDescription.SuiteSettings suiteSettings(SuiteCase testCase) throws BadArguments {
+    return system(testCase) instanceof DescribedStoreSystem store
+        ? store.suiteSettings()
+        : StoreDescription.SuiteSettings.NONE;
   }
 
   ShortRepeatCommand repeatCommands() {
@@ -73,8 +74,8 @@ public final class CaseParser {
   }
 
   /** Adds the name of the store to the case. */
-  SuiteCase withStoreName(SuiteCase one) throws BadArguments {
-    return one.withStoreName(system(one).storeName());
+  SuiteCase withStoreName(SuiteCase testCase) throws BadArguments {
+    return testCase.withStoreName(system(testCase).storeName());
   }
 
   /**
@@ -82,24 +83,26 @@ public final class CaseParser {
    *
    * @throws BadArguments with file and line
    */
-  ResolvedRun parse(SuiteCase one) throws BadArguments {
+  ResolvedRun parse(SuiteCase testCase) throws BadArguments {
     try {
-      return resolve(one);
+      return resolve(testCase);
     } catch (BadArguments e) {
       throw new BadArguments(
-          one.where() + ": " + String.valueOf(e.getMessage()).lines().findFirst().orElse(""));
+          testCase.location()
+              + ": "
+              + String.valueOf(e.getMessage()).lines().findFirst().orElse(""));
     }
   }
 
-  /** As {@link #parse}, but a message does not name file and line. */
-  ResolvedRun resolve(SuiteCase one) throws BadArguments {
-    Map<String, String> texts = new LinkedHashMap<>(one.options());
-    texts.remove(SuiteCase.SEED);
-    ResolvedRun run = parsed.get(texts);
+  /** Like {@link #parse}, but error messages omit the file and line. */
+  ResolvedRun resolve(SuiteCase testCase) throws BadArguments {
+    Map<String, String> optionValues = new LinkedHashMap<>(testCase.options());
+    optionValues.remove(SuiteCase.SEED);
+    ResolvedRun run = parsed.get(optionValues);
     if (run == null) {
-      run = ResolvedRun.of(ResolvedRun.parse(texts), system(one), extensions);
+      run = ResolvedRun.of(ResolvedRun.parse(optionValues), system(testCase), extensions);
       requireRunnable(run);
-      parsed.put(texts, run);
+      parsed.put(optionValues, run);
     }
     return run;
   }

@@ -14,35 +14,35 @@ import minos.suite.SuiteCase;
 
 /** Finds out why a case cannot run on this machine or with its store. */
 final class CasePrerequisiteCheck {
-  private final CaseParser options;
-  private final Map<String, Optional<String>> worlds = new HashMap<>();
-  private final Map<String, Optional<String>> tests = new HashMap<>();
+  private final CaseParser parser;
+  private final Map<String, Optional<String>> obstaclesByWorld = new HashMap<>();
+  private final Map<String, Optional<String>> obstaclesByTest = new HashMap<>();
 
-  CasePrerequisiteCheck(CaseParser options) {
-    this.options = options;
+  CasePrerequisiteCheck(CaseParser parser) {
+    this.parser = parser;
   }
 
-  /** The reason in one line; empty if the case can run. */
-  Optional<String> of(SuiteCase one) {
-    return tests.computeIfAbsent(
-        String.join(" ", one.classname(), one.group(), one.option(SuiteCase.FAULTS)),
-        test -> obstacle(one));
+  /** Returns, in one line, why the case cannot run; empty if it can. */
+  Optional<String> whyUnavailable(SuiteCase testCase) {
+    return obstaclesByTest.computeIfAbsent(
+        String.join(" ", testCase.classname(), testCase.group(), testCase.option(SuiteCase.FAULTS)),
+        test -> obstacle(testCase));
   }
 
-  private Optional<String> obstacle(SuiteCase one) {
+  private Optional<String> obstacle(SuiteCase testCase) {
     try {
-      ResolvedRun resolved = options.resolve(one);
+      ResolvedRun resolved = parser.resolve(testCase);
       World world = resolved.options().get(RunOptions.IN);
-      Optional<String> noWorld =
-          worlds.computeIfAbsent(
-              one.option(SuiteCase.SYSTEM) + " " + one.option(SuiteCase.WORLD),
+      Optional<String> worldObstacle =
+          obstaclesByWorld.computeIfAbsent(
+              testCase.option(SuiteCase.SYSTEM) + " " + testCase.option(SuiteCase.WORLD),
               key -> resolved.system().unavailable(world));
-      if (noWorld.isPresent()) {
-        return noWorld;
+      if (worldObstacle.isPresent()) {
+        return worldObstacle;
       }
       // Throws if, for example, this kernel does not support a fault.
       Test test = resolved.test(world, 0);
-      return one.ifAvailable() ? unpromisedFault(test, resolved.system()) : Optional.empty();
+      return testCase.ifAvailable() ? unpromisedFault(test, resolved.system()) : Optional.empty();
     } catch (BadArguments e) {
       return Optional.of(String.valueOf(e.getMessage()));
     }

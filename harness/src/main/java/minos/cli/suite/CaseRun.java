@@ -14,21 +14,21 @@ sealed interface CaseRun permits LocalCaseRun, ProcessCaseRun {
   CaseRunResult execute() throws FileAccessException;
 
   /**
-   * Whether its store has not served yet, so that the load of the machine does not show what it
-   * will need.
+   * Whether the store has not served a request yet, so that the machine's load does not yet reflect
+   * this run.
    */
   default boolean isStarting() {
     return false;
   }
 
-  /** Stops the clients; on the second call also the check. From any thread. */
+  /** Stops the clients; a second call also stops the check. Thread-safe. */
   void stop();
 
-  /** Ends the run as soon as it can, since nobody needs its result. From any thread. */
+  /** Ends the run as soon as possible, since its result is not needed. Thread-safe. */
   default void cutOff() {
     stop();
   }
 
-  /** Aborts the run and removes its cluster. From any thread. */
+  /** Aborts the run and removes its cluster. Thread-safe. */
   void abandon();
 }

@@ -24,69 +24,72 @@ import minos.suite.finding.PassedRuns;
 
 /** Creates runs of cases: in this process, unless they need a Docker engine that the user named. */
 final class CaseRunFactory {
-  private final CaseParser options;
+  private final CaseParser parser;
   private final SecondOpinionOptions secondOpinion;
   private final Optional<Knossos> knossos;
   private final Path results;
   private final SuiteFolder folder;
-  private final boolean chosen;
+  private final boolean hasNamedEngines;
   private final Map<String, StoreMemory> memories = new HashMap<>();
-  private final Deque<String> free;
-  private final Map<Integer, String> inUse = new HashMap<>();
+  private final Deque<String> freeEngines;
+  private final Map<Integer, String> enginesInUse = new HashMap<>();
   private final CasePrerequisiteCheck obstacles;
 
   /**
+   * Creates the factory for one suite.
+   *
    * @param knossos shared by the cases that run in this process; empty if only Minos checks
    * @param engines Docker engines, each for one run at a time; empty for the default engine
    */
   CaseRunFactory(
-      CaseParser options,
+      CaseParser parser,
       SecondOpinionOptions secondOpinion,
       Optional<Knossos> knossos,
       Path results,
       SuiteFolder folder,
       List<String> engines) {
-    this.options = options;
+    this.parser = parser;
     this.secondOpinion = secondOpinion;
     this.knossos = knossos;
-    this.obstacles = new CasePrerequisiteCheck(options);
+    this.obstacles = new CasePrerequisiteCheck(parser);
     this.results = results;
     this.folder = folder;
-    this.chosen = !engines.isEmpty();
-    this.free = new ArrayDeque<>(engines);
+    this.hasNamedEngines = !engines.isEmpty();
+    this.freeEngines = new ArrayDeque<>(engines);
   }
 
   /**
    * Why the case cannot run here; engines that the user named are not tested, since each run
    * reports their failures.
    */
-  Optional<String> unavailable(SuiteCase one) {
-    return chosen && one.option(SuiteCase.WORLD).equals(World.DOCKER.label())
+  Optional<String> whyUnavailable(SuiteCase testCase) {
+    return hasNamedEngines && testCase.option(SuiteCase.WORLD).equals(World.DOCKER.label())
         ? Optional.empty()
-        : obstacles.of(one);
+        : obstacles.whyUnavailable(testCase);
   }
 
-  /** Whether another cluster of its store can run on this machine at the same time. */
-  boolean runsSideBySide(SuiteCase one) throws BadArguments {
-    ResolvedRun resolved = options.parse(one);
+  /** Whether another cluster of the case's store can run on this machine at the same time. */
+  boolean runsSideBySide(SuiteCase testCase) throws BadArguments {
+    ResolvedRun resolved = parser.parse(testCase);
     return resolved.system().runsSideBySide(resolved.options().get(RunOptions.IN));
   }
 
-  CaseRun start(int index, SuiteCase one, int attempt) throws FileAccessException, BadArguments {
-    if (one.isSimulated() || !chosen) {
+  CaseRun start(int index, SuiteCase testCase, int attempt)
+      throws FileAccessException, BadArguments {
+    if (testCase.isSimulated() || !hasNamedEngines) {
       return new LocalCaseRun(
-          options.parse(one),
-          Long.parseLong(one.option(SuiteCase.SEED)),
+          parser.parse(testCase),
+          Long.parseLong(testCase.option(SuiteCase.SEED)),
           results,
           knossos,
-          memoryOf(one.store()),
-          options.repeatCommands());
+          memoryOf(testCase.store()),
+          parser.repeatCommands());
     }
-    String engine = free.removeFirst();
-    inUse.put(index, engine);
+    String engine = freeEngines.removeFirst();
+    enginesInUse.put(index, engine);
     return new ProcessCaseRun(
-        one,
-        secondOpinion.argumentsFor(options.parse(one).workload()),
+        testCase,
+        secondOpinion.argumentsFor(parser.parse(testCase).workload()),
         results,
         engine,
         folder.log(index, attempt));
@@ -94,7 +97,7 @@ final class CaseRunFactory {
 
   /** Lets the runs aim at the situations that earlier nights have reached least often. */
   void recall(FindingMemory nights) {
-    for (PassedRuns night : nights.passed()) {
+    for (PassedRuns night : nights.passedRuns()) {
       for (Situation situation : Situation.values()) {
         memoryOf(night.store())
             .addSituation(situation, night.reached().getOrDefault(situation.label(), 0));
@@ -108,27 +111,30 @@ final class CaseRunFactory {
 
   /** Makes the Docker engine of a finished run available for the next. */
   void release(int index) {
-    String engine = inUse.remove(index);
+    String engine = enginesInUse.remove(index);
     if (engine != null) {
-      free.addLast(engine);
+      freeEngines.addLast(engine);
     }
   }
 
   /**
-   * A copy of a case that lacks one group of faults of each trigger, as far as it has other faults.
-   * Its seed chooses the group, so that each is still tested without the others.
+   * Returns a copy of a case that excludes one fault group of each trigger, provided that other
+   * faults remain. The case's seed chooses the group, so that each group is still tested without
+   * the others.
    */
-  SuiteCase without(List<List<String>> triggers, SuiteCase one) {
-    if (one.option(SuiteCase.FAULTS).isEmpty() || one.expects() != SuiteCase.Expectation.VALID) {
-      return one;
+  SuiteCase withoutTriggers(List<List<String>> triggers, SuiteCase testCase) {
+    if (testCase.option(SuiteCase.FAULTS).isEmpty()
+        || testCase.expectation() != SuiteCase.Expectation.VALID) {
+      return testCase;
     }
-    SuiteCase behind = one;
+    SuiteCase reduced = testCase;
     for (List<String> groups : triggers) {
-      String group = new Seed(Long.parseLong(one.option(SuiteCase.SEED))).pick(groups);
-      SuiteCase fewer =
-          behind.with(SuiteCase.FAULTS, ExcludedFaults.add(behind.option(SuiteCase.FAULTS), group));
-      behind = obstacles.of(fewer).isEmpty() ? fewer : behind;
+      String group = new Seed(Long.parseLong(testCase.option(SuiteCase.SEED))).pick(groups);
+      SuiteCase candidate =
+          reduced.with(
+              SuiteCase.FAULTS, ExcludedFaults.add(reduced.option(SuiteCase.FAULTS), group));
+      reduced = obstacles.whyUnavailable(candidate).isEmpty() ? candidate : reduced;
     }
-    return behind;
+    return reduced;
   }
 }

@@ -11,11 +11,14 @@ import minos.suite.SuiteCase;
 import minos.suite.SuitePlan;
 
 /**
- * The commit under test. It gives a gate other seeds for each change, but the same ones for all its
- * shards and repetitions.
+ * The commit under test. It gives a merge gate different seeds for each change, but the same seeds
+ * for all shards and reruns.
  */
 record CurrentCommit(String hash) {
-  /** Of GitHub, GitLab, Buildkite, CircleCI, Azure and Jenkins; their jobs may have no git. */
+  /**
+   * The variables in which GitHub, GitLab, Buildkite, CircleCI, Azure and Jenkins pass the commit;
+   * their jobs may lack git.
+   */
   private static final List<String> VARIABLES =
       List.of(
           "GITHUB_SHA",
@@ -25,24 +28,27 @@ record CurrentCommit(String hash) {
           "BUILD_SOURCEVERSION",
           "GIT_COMMIT");
 
-  private static final Duration GIT_LIMIT = Duration.ofSeconds(5);
+  private static final Duration GIT_TIMEOUT = Duration.ofSeconds(5);
   private static final int DIGITS_OF_NIGHT = 5;
   private static final int DIGITS_SHOWN = 8;
 
-  /** The hash of the commit that has the program of a plan; without one, of the working folder. */
+  /**
+   * Returns the commit hash of the repository that contains the plan's program, or of the working
+   * folder if there is no program file.
+   */
   static Optional<String> of(SuitePlan plan) {
     File program = new File(plan.cases().getFirst().option(SuiteCase.PROGRAM));
     Path folder = program.isFile() ? program.toPath().resolveSibling("") : Path.of("");
     return find(System.getenv(), folder).map(CurrentCommit::hash);
   }
 
-  /** Empty outside a repository. */
+  /** Reads the commit from CI variables, or else from git; empty outside a repository. */
   static Optional<CurrentCommit> find(Map<String, String> environment, Path folder) {
     LocalProgram git = LocalProgram.of("git", "-C", folder.toAbsolutePath().toString());
     return VARIABLES.stream()
         .flatMap(name -> parse(environment.getOrDefault(name, "")).stream())
         .findFirst()
-        .or(() -> parse(git.and("rev-parse", "HEAD").run(GIT_LIMIT).output().strip()));
+        .or(() -> parse(git.withArguments("rev-parse", "HEAD").run(GIT_TIMEOUT).output().strip()));
   }
 
   private static Optional<CurrentCommit> parse(String text) {
@@ -54,7 +60,7 @@ record CurrentCommit(String hash) {
     return Long.parseLong(hash.substring(0, DIGITS_OF_NIGHT), 16);
   }
 
-  String inWords() {
+  String describeSeeds() {
     return "seeds of commit %s; --night %d repeats them"
         .formatted(hash.substring(0, DIGITS_SHOWN), night());
   }

@@ -23,26 +23,27 @@ import minos.suite.report.IssueText;
 import minos.suite.triage.Triage;
 
 /**
- * Reads and writes the memory of a suite; docs/reference/findings.md describes its files.
+ * Reads and writes the findings that a suite remembers; docs/reference/findings.md describes the
+ * files.
  *
- * <p>Each file is replaced atomically, and {@code finding.json} last. A job that is killed
- * meanwhile leaves each finding as it was before the night, or after it.
+ * <p>Each file is replaced atomically, and {@code finding.json} last. If the job is killed
+ * meanwhile, each finding is in its state from either before or after the night.
  *
- * @param isNamed whether the user has asked for it
+ * @param isExplicit whether the user named the folder with {@code --findings}
  */
-record FindingsFolder(Path path, boolean isNamed) {
+record FindingsFolder(Path path, boolean isExplicit) {
   private static final String README = "README.md";
-  private static final Pattern FOLDERS =
+  private static final Pattern ABSOLUTE_FOLDER =
       Pattern.compile("(?<![\\w.:/])(/[\\w.@+-]+)/(?:[\\w.@+/-]*/)?");
 
-  /** Refuses a damaged file, since overwriting it would lose its history. */
+  /** Reads the findings. Rejects a damaged file, since overwriting it would lose its history. */
   FindingMemory read() throws BadArguments {
     Path existing = path.toAbsolutePath();
     while (!Files.exists(existing)) {
       existing = Objects.requireNonNull(existing.getParent());
     }
     BadArguments.unless(
-        !isNamed || (Files.isDirectory(existing) && Files.isWritable(existing)),
+        !isExplicit || (Files.isDirectory(existing) && Files.isWritable(existing)),
         "--findings %s: %s is not a writable folder; name another".formatted(path, existing));
     try {
       List<TrackedFinding> findings = new ArrayList<>();
@@ -71,20 +72,23 @@ record FindingsFolder(Path path, boolean isNamed) {
           folder + "/finding.json has another fingerprint than its folder; rename the folder");
     }
     Path file = folder.resolve(Scenario.FILE);
-    Optional<Scenario> scenario = Files.exists(file) ? Scenario.in(file) : Optional.empty();
+    Optional<Scenario> scenario = Files.exists(file) ? Scenario.readFile(file) : Optional.empty();
     return finding.map(it -> it.with(it.example().with(scenario)));
   }
 
-  /** Adds a night, unless it is only a shard of one, and returns its report with the findings. */
-  SuiteReport add(SuiteReport report) throws BadArguments, FileAccessException {
+  /**
+   * Records a night, unless the report covers only a shard, and returns the report with its
+   * findings.
+   */
+  SuiteReport recordNight(SuiteReport report) throws BadArguments, FileAccessException {
     FindingMemory before = read();
     Triage.Result result =
-        Triage.of(before, report, Optional.of(path.toString()).filter(any -> isNamed));
+        Triage.of(before, report, Optional.of(path.toString()).filter(any -> isExplicit));
     if (report.request().shard().isPresent()) {
       return result.report();
     }
-    FileAccessException.writeNamedOrThrow(path, Files::createDirectories);
-    for (TrackedFinding finding : result.report().tracked().findings()) {
+    FileAccessException.writeUserFileOrThrow(path, Files::createDirectories);
+    for (TrackedFinding finding : result.report().findingSummary().findings()) {
       write(finding);
     }
     for (TrackedFinding old : before.findings()) {
@@ -93,15 +97,15 @@ record FindingsFolder(Path path, boolean isNamed) {
       }
     }
     new RunFolder(path)
-        .write(StoredJsonFormat.NIGHTS.file(), FindingJson.of(result.memory().passed()));
+        .write(StoredJsonFormat.NIGHTS.file(), FindingJson.of(result.memory().passedRuns()));
     return result.report();
   }
 
   private void write(TrackedFinding found) throws FileAccessException {
     Occurrence example = found.example();
-    TrackedFinding finding = found.with(example.withWhy(withoutFolders(example.why())));
+    TrackedFinding finding = found.with(example.withReason(withoutFolders(example.reason())));
     RunFolder folder = new RunFolder(path.resolve(finding.fingerprint()));
-    FileAccessException.writeNamedOrThrow(folder.path(), Files::createDirectories);
+    FileAccessException.writeUserFileOrThrow(folder.path(), Files::createDirectories);
     if (example.scenario().isPresent()) {
       folder.write(Scenario.FILE, example.scenario().get().toJson());
     }
@@ -109,23 +113,29 @@ record FindingsFolder(Path path, boolean isNamed) {
     folder.write(StoredJsonFormat.FINDING.file(), FindingJson.of(finding));
   }
 
-  /** Removes one that was joined with another. Files that people have added to its folder stay. */
-  private void remove(TrackedFinding joined) throws FileAccessException {
-    Path folder = path.resolve(joined.fingerprint());
+  /**
+   * Removes a finding that was merged into another. Keeps files that people have added to its
+   * folder.
+   */
+  private void remove(TrackedFinding merged) throws FileAccessException {
+    Path folder = path.resolve(merged.fingerprint());
     for (String name : List.of(StoredJsonFormat.FINDING.file(), Scenario.FILE, README)) {
-      FileAccessException.writeNamedOrThrow(folder.resolve(name), Files::deleteIfExists);
+      FileAccessException.writeUserFileOrThrow(folder.resolve(name), Files::deleteIfExists);
     }
     if (FileAccessException.readOrThrow(folder, Folders::children).isEmpty()) {
-      FileAccessException.writeNamedOrThrow(folder, Files::deleteIfExists);
+      FileAccessException.writeUserFileOrThrow(folder, Files::deleteIfExists);
     }
   }
 
-  /** Makes an absolute path of this machine relative to the working folder; other words stay. */
-  static String relative(String word) {
-    if (!word.startsWith("/") || !new File(word).exists()) {
-      return word;
+  /**
+   * Makes an existing absolute path relative to the working folder; returns any other argument
+   * unchanged.
+   */
+  static String relative(String argument) {
+    if (!argument.startsWith("/") || !new File(argument).exists()) {
+      return argument;
     }
-    return "./" + Path.of("").toAbsolutePath().relativize(Path.of(word));
+    return "./" + Path.of("").toAbsolutePath().relativize(Path.of(argument));
   }
 
   /**
@@ -133,7 +143,7 @@ record FindingsFolder(Path path, boolean isNamed) {
    * /users/7}.
    */
   private static String withoutFolders(String text) {
-    return FOLDERS
+    return ABSOLUTE_FOLDER
         .matcher(text)
         .replaceAll(found -> Files.isDirectory(Path.of(found.group(1))) ? "" : found.group());
   }

@@ -17,7 +17,10 @@ final class FindingsOption {
               + " it; merge writes it.")
   private @Nullable Path given;
 
-  /** Without the option, a suite still remembers what it has seen, among its results. */
+  /**
+   * Returns the findings folder. Without the option, a suite keeps its findings in the results
+   * folder.
+   */
   FindingsFolder folder(Path results, String suite) {
     return given == null
         ? new FindingsFolder(results.resolve("findings").resolve(suite), false)

@@ -35,10 +35,10 @@ final class KubernetesJobOptions {
   private static final String RESUME = "--resume";
 
   /** Options that each pod sets itself. */
-  private static final List<String> NOT_FOR_PODS = List.of("--shard", "--results", "--list");
+  private static final List<String> PER_POD_OPTIONS = List.of("--shard", "--results", "--list");
 
   /** Options for the command that submits the job. */
-  private static final List<String> FOR_MERGING =
+  private static final List<String> SUBMITTER_OPTIONS =
       List.of(
           SUBMIT,
           FindingsOption.NAME,
@@ -77,19 +77,20 @@ final class KubernetesJobOptions {
   }
 
   /**
-   * Runs the job, and returns the results of its shards.
+   * Runs the job, and returns the results folders of its shards.
    *
-   * @param local an empty folder for them
+   * @param local an empty local folder that receives the results
    */
-  List<Path> submit(String file, SuitePlan plan, ParseResult given, Path local, Console console)
+  List<Path> submit(
+      String file, SuitePlan plan, ParseResult commandLine, Path local, Console console)
       throws BadArguments, ClusterFailed, IOException {
     SubmittedJob.Request request =
         new SubmittedJob.Request(
-            job(file, plan, given),
+            jobYaml(file, plan, commandLine),
             files(file, plan),
             plan.cases().stream()
                 .anyMatch(one -> one.option(SuiteCase.WORLD).equals(World.KUBERNETES.label())));
-    Optional<String> obstacle = Kubectl.unavailable();
+    Optional<String> obstacle = Kubectl.unavailableReason();
     if (obstacle.isPresent()) {
       throw new ClusterFailed("cannot submit the job: " + obstacle.get());
     }
@@ -104,7 +105,7 @@ final class KubernetesJobOptions {
     Set<Path> folders = new TreeSet<>();
     for (SuiteCase one : plan.cases()) {
       names.add(one.option("fault-script"));
-      names.addAll(ResolvedRun.words(one.option(SuiteCase.PROGRAM)));
+      names.addAll(ResolvedRun.splitCommand(one.option(SuiteCase.PROGRAM)));
       if (one.option(SuiteCase.SYSTEM).equals("exec")) {
         folders.add(Path.of(one.option(SuiteCase.PROGRAM)).toAbsolutePath().resolveSibling("."));
       }
@@ -120,9 +121,9 @@ final class KubernetesJobOptions {
   /**
    * Creates the job whose pods run the current command.
    *
-   * @param given the parsed command line
+   * @param commandLine the parsed command line
    */
-  String job(String file, SuitePlan plan, ParseResult given) throws BadArguments {
+  String jobYaml(String file, SuitePlan plan, ParseResult commandLine) throws BadArguments {
     if (emit != null && !JOB.equals(emit)) {
       throw new BadArguments(EMIT + " " + emit + ": unknown format; use " + JOB);
     }
@@ -132,30 +133,30 @@ final class KubernetesJobOptions {
               .formatted(PODS, pods, plan.cases().size()));
     }
     // A pod that replaces another one continues its shard.
-    List<String> words =
+    List<String> arguments =
         new ArrayList<>(List.of("minos", "suite", file, "--shard", "auto", RESUME));
-    for (OptionSpec option : given.matchedOptions()) {
-      words.addAll(words(option));
+    for (OptionSpec option : commandLine.matchedOptions()) {
+      arguments.addAll(arguments(option));
     }
-    long engines =
+    long dockerCases =
         plan.cases().stream()
             .filter(one -> one.option(SuiteCase.WORLD).equals(World.DOCKER.label()))
             .count();
     return new KubernetesJob(
             plan.suite(),
             pods,
-            words,
+            arguments,
             List.of(ExitCode.INVALID, ExitCode.UNKNOWN, ExitCode.BAD_ARGUMENTS),
-            engines)
+            dockerCases)
         .yaml();
   }
 
-  private List<String> words(OptionSpec option) throws BadArguments {
+  private List<String> arguments(OptionSpec option) throws BadArguments {
     String name = option.longestName();
-    if (submit && FOR_MERGING.contains(name)) {
+    if (submit && SUBMITTER_OPTIONS.contains(name)) {
       return List.of();
     }
-    if (NOT_FOR_PODS.contains(name)) {
+    if (PER_POD_OPTIONS.contains(name)) {
       throw new BadArguments(
           name
               + " cannot be used with "
@@ -168,8 +169,8 @@ final class KubernetesJobOptions {
     if (option.arity().max() == 0) {
       return List.of(name);
     }
-    List<String> words = new ArrayList<>();
-    option.originalStringValues().forEach(value -> words.addAll(List.of(name, value)));
-    return words;
+    List<String> arguments = new ArrayList<>();
+    option.originalStringValues().forEach(value -> arguments.addAll(List.of(name, value)));
+    return arguments;
   }
 }

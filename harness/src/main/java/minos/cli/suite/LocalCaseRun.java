@@ -22,7 +22,7 @@ import minos.run.StoreMemory;
 import minos.suite.CaseRunResult;
 import minos.time.RealTime;
 
-/** Runs a case in this process. One in real time ends at its first violation. */
+/** Runs a case in this process. A real-time run ends at its first violation. */
 final class LocalCaseRun implements CaseRun {
   private final RunExecution run;
   private final Path results;
@@ -45,7 +45,7 @@ final class LocalCaseRun implements CaseRun {
     this.store = resolved.system().storeName();
     World world = resolved.options().get(RunOptions.IN);
     this.isSimulated = world.hasVirtualTime();
-    RunListener started =
+    RunListener startupListener =
         new RunListener() {
           @Override
           public void status(RunStatus status) {
@@ -57,8 +57,8 @@ final class LocalCaseRun implements CaseRun {
             resolved
                 .request(world, seed, results)
                 .with(RunRequest.Mode.FAIL_FAST, !isSimulated)
-                .confirmedBy(knossos),
-            started,
+                .withKnossos(knossos),
+            startupListener,
             memory);
   }
 
@@ -91,13 +91,13 @@ final class LocalCaseRun implements CaseRun {
 
   @Override
   public void cutOff() {
-    run.cutOff();
+    run.abort();
   }
 
   @Override
   public void abandon() {
     if (!isSimulated) {
-      run.cutOff();
+      run.abort();
     }
     run.removeCluster();
   }

@@ -80,19 +80,21 @@ public final class MergeCommand implements Callable<Integer> {
   @Override
   public Integer call() throws BadArguments, FileAccessException {
     reports.replaceOldReports();
-    List<SuiteReport> parts = new ArrayList<>();
+    List<SuiteReport> shardReports = new ArrayList<>();
     for (Path shard : shards) {
       CiReportFolder report = new CiReportFolder(shard);
-      parts.add((report.exists() ? new SuiteFolder(new RunFolder(shard)) : newest(shard)).read());
+      shardReports.add(
+          (report.exists() ? new SuiteFolder(new RunFolder(shard)) : newest(shard)).read());
     }
-    SuiteReport whole = ArgumentChecks.parsed("", () -> ShardMerger.merge(parts));
+    SuiteReport merged = ArgumentChecks.parsed("", () -> ShardMerger.merge(shardReports));
     results.prepare(console);
-    SuiteReport tracked = findings.folder(results.folder(), whole.request().suite()).add(whole);
-    for (int i = 0; i < parts.size(); i++) {
+    SuiteReport tracked =
+        findings.folder(results.folder(), merged.request().suite()).recordNight(merged);
+    for (int i = 0; i < shardReports.size(); i++) {
       CiReportFolder report = new CiReportFolder(shards.get(i));
-      copyRuns(report.exists() ? report.runs() : shards.get(i), parts.get(i));
+      copyRuns(report.exists() ? report.runs() : shards.get(i), shardReports.get(i));
     }
-    return SuiteFolder.create(results.folder(), whole.request().suite(), whole.started())
+    return SuiteFolder.create(results.folder(), merged.request().suite(), merged.started())
         .finish(tracked, reports, results.folder(), console);
   }
 
@@ -108,8 +110,8 @@ public final class MergeCommand implements Callable<Integer> {
                 results + " has no suites/*/*/suite.json; name the folder that --results named"));
   }
 
-  private void copyRuns(Path from, SuiteReport part) throws FileAccessException {
-    for (CaseReport each : part.cases()) {
+  private void copyRuns(Path from, SuiteReport shardReport) throws FileAccessException {
+    for (CaseReport each : shardReport.cases()) {
       for (CaseRunResult attempt : each.attempts()) {
         if (attempt.folder().isPresent()) {
           Path run = from.resolve(attempt.folder().get()).normalize();

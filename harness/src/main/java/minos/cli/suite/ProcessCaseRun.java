@@ -19,7 +19,7 @@ import minos.time.WallClock;
 
 /** Runs a case in a process of its own, so that it can have its own Docker engine. */
 final class ProcessCaseRun implements CaseRun {
-  private final SuiteCase one;
+  private final SuiteCase testCase;
   private final List<String> moreArguments;
   private final Path results;
   private final String engine;
@@ -29,12 +29,15 @@ final class ProcessCaseRun implements CaseRun {
   private volatile boolean stopped;
 
   /**
-   * @param moreArguments of {@code minos run}, beyond those of the case
+   * Prepares the run.
+   *
+   * @param moreArguments arguments for {@code minos run}, in addition to the case's own
    * @param engine the Docker engine to use
-   * @param log the file for its output; deleted if the run is valid
+   * @param log the file for the process's output; deleted if the run is valid
    */
-  ProcessCaseRun(SuiteCase one, List<String> moreArguments, Path results, String engine, Path log) {
-    this.one = one;
+  ProcessCaseRun(
+      SuiteCase testCase, List<String> moreArguments, Path results, String engine, Path log) {
+    this.testCase = testCase;
     this.moreArguments = moreArguments;
     this.results = results;
     this.engine = engine;
@@ -44,21 +47,21 @@ final class ProcessCaseRun implements CaseRun {
   @Override
   public CaseRunResult execute() throws FileAccessException {
     long startNanos = clock.nanos();
-    Path answer = log.resolveSibling(log.getFileName() + ".json");
+    Path resultFile = log.resolveSibling(log.getFileName() + ".json");
     try {
       if (stopped) {
-        return failed("The run was stopped before it started.", startNanos);
+        return errorResult("The run was stopped before it started.", startNanos);
       }
-      Process process = start(answer);
+      Process process = start(resultFile);
       running = Optional.of(process);
       if (stopped) {
         process.destroy();
       }
       int exit = process.waitFor();
-      return attempt(answer, exit, startNanos);
+      return collectResult(resultFile, exit, startNanos);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
-      return failed("The run was interrupted.", startNanos);
+      return errorResult("The run was interrupted.", startNanos);
     } catch (IOException e) {
       throw FileAccessException.writing(log, e);
     }
@@ -77,14 +80,15 @@ final class ProcessCaseRun implements CaseRun {
     stop();
   }
 
-  private Process start(Path answer) throws IOException {
+  private Process start(Path resultFile) throws IOException {
     ProcessBuilder builder =
         LocalProgram.java()
-            .and(optionsOfThisJvm())
-            .and("-cp", System.getProperty("java.class.path"), Main.class.getName(), "run")
-            .and(one.arguments())
-            .and(moreArguments)
-            .and("--results", results.toString(), "--json", answer.toString())
+            .withArguments(optionsOfThisJvm())
+            .withArguments(
+                "-cp", System.getProperty("java.class.path"), Main.class.getName(), "run")
+            .withArguments(testCase.arguments())
+            .withArguments(moreArguments)
+            .withArguments("--results", results.toString(), "--json", resultFile.toString())
             .builder()
             .redirectErrorStream(true)
             .redirectOutput(log.toFile());
@@ -101,17 +105,18 @@ final class ProcessCaseRun implements CaseRun {
         .toList();
   }
 
-  private CaseRunResult attempt(Path answer, int exit, long startNanos) throws IOException {
-    if (!Files.exists(answer)) {
-      return failed(lastError(exit), startNanos);
+  private CaseRunResult collectResult(Path resultFile, int exit, long startNanos)
+      throws IOException {
+    if (!Files.exists(resultFile)) {
+      return errorResult(lastError(exit), startNanos);
     }
     CaseRunResult attempt =
-        SuiteJson.read(answer.toString(), Files.readString(answer))
+        SuiteJson.read(resultFile.toString(), Files.readString(resultFile))
             .cases()
             .getFirst()
             .attempts()
             .getFirst();
-    Files.delete(answer);
+    Files.delete(resultFile);
     if (attempt.ending() == CaseRunResult.Ending.VALID) {
       Files.delete(log);
     }
@@ -126,8 +131,8 @@ final class ProcessCaseRun implements CaseRun {
     }
   }
 
-  private CaseRunResult failed(String why, long startNanos) {
-    return CaseRunResult.failed(
+  private CaseRunResult errorResult(String why, long startNanos) {
+    return CaseRunResult.withoutVerdict(
         CaseRunResult.Ending.ERROR,
         WallClock.now(),
         why,

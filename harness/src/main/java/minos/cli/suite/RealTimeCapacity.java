@@ -9,62 +9,66 @@ import java.util.function.LongSupplier;
 import minos.time.RealTime;
 
 /**
- * Decides whether another case in real time can start beside those that are running. Clusters
- * mostly wait, but one that gets too little processor time has elections that no fault has caused.
+ * Decides whether another real-time case can start beside the running ones. Clusters mostly wait,
+ * but a cluster that is starved of CPU holds elections that no fault has caused.
  */
 final class RealTimeCapacity {
   private static final int RUNS_PER_PROCESSOR = 2;
 
-  /** The share of the processors' time that leaves enough for one more cluster. */
-  private static final double BUSY_MAX = 0.7;
+  /** The CPU utilization below which one more cluster can start. */
+  private static final double CPU_LOAD_MAX = 0.7;
 
   private static final long SAMPLE_NANOS = 900_000_000;
 
-  private final OptionalInt fixed;
-  private final DoubleSupplier busy;
+  private final OptionalInt fixedLimit;
+  private final DoubleSupplier cpuLoad;
   private final LongSupplier clock;
   private long sampledAt;
-  private boolean wasCalm;
+  private boolean wasSteady;
 
   /**
-   * @param fixed the number that the user chose; empty to follow the load of the machine
-   * @param busy the share of the processors' time that was used since the call before; negative if
-   *     that is unknown
+   * Creates a fixed or load-based limit.
+   *
+   * @param fixedLimit the number of parallel runs that the user chose; empty to follow the
+   *     machine's load
+   * @param cpuLoad the CPU utilization since the previous call; negative if unknown
    */
-  RealTimeCapacity(OptionalInt fixed, DoubleSupplier busy, LongSupplier clock) {
-    this.fixed = fixed;
-    this.busy = busy;
+  RealTimeCapacity(OptionalInt fixedLimit, DoubleSupplier cpuLoad, LongSupplier clock) {
+    this.fixedLimit = fixedLimit;
+    this.cpuLoad = cpuLoad;
     this.clock = clock;
   }
 
-  static RealTimeCapacity ofThisMachine(OptionalInt fixed) {
-    DoubleSupplier busy =
+  static RealTimeCapacity ofThisMachine(OptionalInt fixedLimit) {
+    DoubleSupplier cpuLoad =
         () -> ManagementFactory.getPlatformMXBean(OperatingSystemMXBean.class).getCpuLoad();
-    return new RealTimeCapacity(fixed, busy, new RealTime()::nanos);
+    return new RealTimeCapacity(fixedLimit, cpuLoad, new RealTime()::nanos);
   }
 
   /**
-   * @param canShare whether all these cases and the next can run side by side
+   * Returns whether another case can start now; may sample the CPU load.
+   *
+   * @param canShare whether the running cases and the next one can all run side by side
    */
-  boolean hasRoom(List<CaseRun> running, boolean canShare) {
-    if (fixed.isPresent() || running.isEmpty()) {
-      return running.size() < fixed.orElse(1);
+  boolean tryAdmit(List<CaseRun> running, boolean canShare) {
+    if (fixedLimit.isPresent() || running.isEmpty()) {
+      return running.size() < fixedLimit.orElse(1);
     }
-    boolean isCalm = running.stream().noneMatch(CaseRun::isStarting);
+    boolean isSteady = running.stream().noneMatch(CaseRun::isStarting);
     if (clock.getAsLong() - sampledAt < SAMPLE_NANOS) {
       return false;
     }
-    double share = busy.getAsDouble();
-    // A sample says nothing if a cluster was starting during it.
-    boolean hasRoom =
+    double share = cpuLoad.getAsDouble();
+    // A sample is meaningless if a cluster was starting during it.
+    boolean hasCapacity =
         canShare
-            && isCalm
-            && wasCalm
+            && isSteady
+            && wasSteady
             && share >= 0
-            && share < BUSY_MAX
+            && share < CPU_LOAD_MAX
             && running.size() < RUNS_PER_PROCESSOR * Runtime.getRuntime().availableProcessors();
     sampledAt = clock.getAsLong();
-    wasCalm = isCalm && !hasRoom;
-    return hasRoom;
+    wasSteady = isSteady && !hasCapacity;
+    return hasCapacity;
   }
 }

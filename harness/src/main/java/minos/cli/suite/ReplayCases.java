@@ -29,24 +29,27 @@ import minos.suite.finding.FindingMemory;
 import minos.suite.finding.TrackedFinding;
 
 /**
- * Makes cases of the scenarios of earlier findings. They test tonight's store: its program, image
- * and machines come from the suite, never from a stored file.
+ * Turns the scenarios of earlier findings into cases. The cases test the current store: its
+ * program, image and machines come from the suite, never from a stored file.
  *
- * @param plan of all shards
- * @param folder receives the scenarios as they are run
+ * @param plan the plan for all shards
+ * @param folder receives the scenario files that the cases run
  */
 record ReplayCases(
-    SuitePlan plan, List<Quarantine> quarantine, CaseParser options, SuiteFolder folder) {
+    SuitePlan plan, List<Quarantine> quarantine, CaseParser parser, SuiteFolder folder) {
   private static final int RUNS_MAX = 100;
 
-  /** For a scenario that has never failed again, so that a pass says little. */
+  /** The number of runs for a scenario that has never reproduced, where a pass proves little. */
   private static final int RUNS_OF_UNCONFIRMED = 2;
 
-  private static final List<RunOption<?>> OF_SUITE =
+  private static final List<RunOption<?>> INHERITED_OPTIONS =
       List.of(
           RunOptions.SYSTEM, RunOptions.PROGRAM, RunOptions.IN, RunOptions.IMAGE, RunOptions.HOSTS);
 
-  /** Open findings come first, and among them those that were replayed least lately. */
+  /**
+   * Returns the replay cases: open findings first, and among them the findings with the fewest
+   * replays in their latest night.
+   */
   List<SuiteCase> of(FindingMemory memory, Optional<SuiteShard> shard)
       throws BadArguments, FileAccessException {
     List<TrackedFinding> findings =
@@ -67,16 +70,16 @@ record ReplayCases(
   private List<SuiteCase> of(TrackedFinding finding) throws BadArguments, FileAccessException {
     Scenario scenario = finding.example().scenario().orElseThrow();
     Deployment recorded = scenario.test().deployment();
-    SuiteCase pattern =
+    SuiteCase templateCase =
         casesOf(finding)
             .filter(one -> one.option(SuiteCase.WORLD).equals(recorded.world().label()))
             .max(Comparator.comparing(one -> flaws(one).equals(recorded.flaws())))
             .orElse(null);
-    if (pattern == null || isInQuarantinedCases(finding)) {
+    if (templateCase == null || isInQuarantinedCases(finding)) {
       return List.of();
     }
     List<SuiteCase> cases = new ArrayList<>();
-    cases.add(asCase(finding, scenario, pattern, false).withAttempts(runs(finding)));
+    cases.add(asCase(finding, scenario, templateCase, false).withAttempts(replayCount(finding)));
     // A store that forgets everything at a restart also fails the scenario of a missing fsync.
     FaultSelection faults = scenario.test().faults();
     Scenario weaker =
@@ -84,7 +87,7 @@ record ReplayCases(
             scenario
                 .test()
                 .with(
-                    faults.scripted(
+                    faults.withScript(
                         faults
                             .script()
                             .map(it ->
@@ -95,17 +98,17 @@ record ReplayCases(
     if (finding.isOpen()
         && finding.key().trigger().isPresent()
         && !weaker.faultGroups().equals(scenario.faultGroups())) {
-      cases.add(asCase(finding, weaker, pattern, true));
+      cases.add(asCase(finding, weaker, templateCase, true));
     }
     return cases;
   }
 
-  /** The pattern of such an entry would not match the replay, which would then fail the suite. */
+  /** A quarantine by case name would not match the replay, which would then fail the suite. */
   private boolean isInQuarantinedCases(TrackedFinding finding) {
     return quarantine.stream().anyMatch(finding::isCoveredByCasesOf);
   }
 
-  private static int runs(TrackedFinding finding) {
+  private static int replayCount(TrackedFinding finding) {
     if (!finding.isOpen()) {
       return 1;
     }
@@ -115,16 +118,17 @@ record ReplayCases(
   }
 
   private SuiteCase asCase(
-      TrackedFinding finding, Scenario scenario, SuiteCase pattern, boolean isWeakened)
+      TrackedFinding finding, Scenario scenario, SuiteCase templateCase, boolean isWeakened)
       throws BadArguments, FileAccessException {
     Test test = scenario.test();
-    Deployment was = test.deployment();
+    Deployment recorded = test.deployment();
     Deployment bare =
-        new Deployment(was.system(), was.world(), was.nodes(), flaws(pattern), "")
-            .apart(was.latency())
-            .inSwarm(was.swarm())
-            .numberedFrom(was.firstNode())
-            .with(was.roles(), Map.of());
+        new Deployment(
+                recorded.system(), recorded.world(), recorded.nodes(), flaws(templateCase), "")
+            .apart(recorded.latency())
+            .inSwarm(recorded.swarm())
+            .numberedFrom(recorded.firstNode())
+            .with(recorded.roles(), Map.of());
     String name = "scenario of " + finding.fingerprint() + (isWeakened ? " with plain kills" : "");
     String file = name.replace(' ', '-') + ".json";
     folder.folder().write(file, scenario.with(test.with(bare)).toJson());
@@ -134,41 +138,41 @@ record ReplayCases(
             .with(RunOptions.WORKLOAD, test.clients().workload())
             .with(RunOptions.TIME, test.time())
             .with(RunOptions.SEED, test.seed());
-    Map<String, String> texts = new LinkedHashMap<>(pattern.options());
-    texts.keySet().retainAll(OF_SUITE.stream().map(RunOption::name).toList());
-    texts.putAll(run.texts());
+    Map<String, String> optionValues = new LinkedHashMap<>(templateCase.options());
+    optionValues.keySet().retainAll(INHERITED_OPTIONS.stream().map(RunOption::name).toList());
+    optionValues.putAll(run.toStringMap());
     if (finding.key().symptom().kind() == Finding.Kind.CRASH) {
-      // A crash has the exit code that it has in the cases.
-      texts.put(
+      // A crash in a replay gives the same exit code as in the regular cases.
+      optionValues.put(
           RunOptions.CHECK_NODES.name(),
-          pattern.options().getOrDefault(RunOptions.CHECK_NODES.name(), "false"));
+          templateCase.options().getOrDefault(RunOptions.CHECK_NODES.name(), "false"));
     }
     return new SuiteCase(
             plan.suite(),
             name + " [seed " + test.seed() + "]",
-            texts,
+            optionValues,
             SuiteCase.Expectation.VALID,
             true,
             finding.fingerprint() + "/" + Scenario.FILE)
         .withStoreName(finding.store())
         .withReplay(Optional.of(new SuiteCase.Replay(finding.fingerprint(), isWeakened)))
-        .withVariables(variables(finding, was, pattern))
-        .afterMissed(finding.isOpen() ? finding.passedReplays() : 0);
+        .withVariables(variables(finding, recorded, templateCase))
+        .forNextAttempt(finding.isOpen() ? finding.passedReplays() : 0);
   }
 
   /**
-   * Those of the failed run, unless all of tonight's cases have another value, as with {@code
-   * --var}.
+   * Returns the variables of the failed run, except where all current cases share another value, as
+   * with {@code --var}.
    */
   private Map<String, String> variables(
-      TrackedFinding finding, Deployment recorded, SuiteCase pattern) throws BadArguments {
-    Map<String, String> common = new HashMap<>(pattern.variables());
-    Map<String, List<String>> varied = options.described(pattern).varied();
+      TrackedFinding finding, Deployment recorded, SuiteCase templateCase) throws BadArguments {
+    Map<String, String> common = new HashMap<>(templateCase.variables());
+    Map<String, List<String>> varied = parser.suiteSettings(templateCase).variedVariables();
     common.keySet().removeAll(varied.keySet());
     casesOf(finding).forEach(one -> common.entrySet().retainAll(one.variables().entrySet()));
     Map<String, String> values = new TreeMap<>(recorded.variables());
-    values.keySet().retainAll(options.system(pattern).variables().keySet());
-    // To stop offering a setting is a fix, too.
+    values.keySet().retainAll(parser.system(templateCase).variables().keySet());
+    // Dropping a value from those that the store offers also counts as a fix.
     varied.forEach((name, offered) ->
         values.computeIfPresent(
             name, (any, value) -> offered.contains(value) ? value : offered.getFirst()));
@@ -179,7 +183,8 @@ record ReplayCases(
   private Stream<SuiteCase> casesOf(TrackedFinding finding) {
     return plan.cases().stream()
         .filter(one ->
-            one.store().equals(finding.store()) && one.expects() == SuiteCase.Expectation.VALID);
+            one.store().equals(finding.store())
+                && one.expectation() == SuiteCase.Expectation.VALID);
   }
 
   private static List<String> flaws(SuiteCase one) {

@@ -22,7 +22,7 @@ import picocli.CommandLine.Mixin;
 /** The options that replace the store in a suite's file. */
 final class StoreOverrideOptions {
   /** Worlds with real servers come first. */
-  private static final List<World> PREFERRED =
+  private static final List<World> WORLDS_BY_PREFERENCE =
       Stream.of(World.values()).sorted(Comparator.comparing(World::hasVirtualTime)).toList();
 
   private static final List<RunOption<?>> OPTIONS =
@@ -41,18 +41,18 @@ final class StoreOverrideOptions {
           RunOptions.NODES.help("Run all cases with this number of nodes instead of the file's."),
           RunOptions.VAR.help("Run all cases with these values of the store's variables."));
 
-  @Mixin private RunOptionsMixin typed = new RunOptionsMixin(OPTIONS);
+  @Mixin private RunOptionsMixin runOptions = new RunOptionsMixin(OPTIONS);
 
   /**
    * Combines the options.
    *
    * @throws BadArguments if the system does not exist, or its program cannot be read
    */
-  StoreOverride override(CaseParser cases) throws BadArguments {
+  StoreOverride override(CaseParser parser) throws BadArguments {
     if (!isSet()) {
       return StoreOverride.NONE;
     }
-    RunDescription given = typed.values();
+    RunDescription given = runOptions.values();
     boolean isOtherSystem = given.has(RunOptions.SYSTEM);
     BadArguments.unless(
         isOtherSystem || !given.has(RunOptions.PROGRAM),
@@ -63,41 +63,43 @@ final class StoreOverrideOptions {
       return new StoreOverride(
           inOrder(given), Stream.of(World.values()).map(World::label).toList(), Optional.empty());
     }
-    SystemUnderTest tested =
-        cases.system(given.get(RunOptions.SYSTEM), given.get(RunOptions.PROGRAM));
+    SystemUnderTest system =
+        parser.system(given.get(RunOptions.SYSTEM), given.get(RunOptions.PROGRAM));
     BadArguments.unless(
-        !tested.needsProgram() || given.has(RunOptions.PROGRAM),
-        "--program is missing; system %s runs %s".formatted(tested.name(), tested.summary()));
-    Optional<World> foreign = given.world().filter(world -> !tested.worlds().contains(world));
-    if (foreign.isPresent()) {
+        !system.needsProgram() || given.has(RunOptions.PROGRAM),
+        "--program is missing; system %s runs %s".formatted(system.name(), system.summary()));
+    Optional<World> unsupportedWorld =
+        given.world().filter(world -> !system.worlds().contains(world));
+    if (unsupportedWorld.isPresent()) {
       throw new BadArguments(
-          "%s does not run in %s; drop --in".formatted(tested.name(), foreign.get().label()));
+          "%s does not run in %s; drop --in"
+              .formatted(system.name(), unsupportedWorld.get().label()));
     }
     Map<String, String> options = inOrder(given);
-    tested.workload().ifPresent(usual -> options.putIfAbsent(SuiteCase.WORKLOAD, usual));
+    system.workload().ifPresent(usual -> options.putIfAbsent(SuiteCase.WORKLOAD, usual));
     List<String> worlds =
-        PREFERRED.stream().filter(tested.worlds()::contains).map(World::label).toList();
-    return new StoreOverride(options, worlds, ownNodes(tested));
+        WORLDS_BY_PREFERENCE.stream().filter(system.worlds()::contains).map(World::label).toList();
+    return new StoreOverride(options, worlds, fixedNodeCount(system));
   }
 
-  private static Optional<String> ownNodes(SystemUnderTest tested) {
-    if (tested.roles().areNamed()) {
-      return tested.roles().all().stream()
+  private static Optional<String> fixedNodeCount(SystemUnderTest system) {
+    if (system.roles().areNamed()) {
+      return system.roles().all().stream()
           .filter(NodeRole::servesClients)
           .findFirst()
           .map(role -> String.valueOf(role.nodes().size()));
     }
-    return tested.hasPeers()
-        ? tested.definedNodes().stream().mapToObj(String::valueOf).findFirst()
+    return system.hasPeers()
+        ? system.definedNodes().stream().mapToObj(String::valueOf).findFirst()
         : Optional.of("1");
   }
 
   /** Whether any of the options is set. */
   boolean isSet() throws BadArguments {
-    return !typed.values().texts().isEmpty();
+    return !runOptions.values().toStringMap().isEmpty();
   }
 
-  /** The names of cases depend on the order of their options. */
+  /** Returns the options in a fixed order, since case names depend on that order. */
   private static Map<String, String> inOrder(RunDescription given) {
     Map<String, String> texts = new LinkedHashMap<>();
     OPTIONS.forEach(option -> given.text(option).ifPresent(text -> texts.put(option.name(), text)));

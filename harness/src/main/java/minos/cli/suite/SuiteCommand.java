@@ -156,7 +156,7 @@ public final class SuiteCommand implements Callable<Integer> {
   @Mixin private SecondOpinionOptions secondOpinion = new SecondOpinionOptions();
 
   @Mixin private CiReportOptions reports = new CiReportOptions();
-  @Mixin private KubernetesJobOptions emit = new KubernetesJobOptions();
+  @Mixin private KubernetesJobOptions kubernetesJob = new KubernetesJobOptions();
 
   @SuppressWarnings("NullAway.Init") // set by picocli
   @Spec
@@ -173,25 +173,26 @@ public final class SuiteCommand implements Callable<Integer> {
   public Integer call() throws BadArguments, FileAccessException, ClusterFailed, IOException {
     ArgumentChecks.requirePositive("--parallel", parallel);
     requireEngines();
-    CaseParser options = new CaseParser(extensions);
+    CaseParser parser = new CaseParser(extensions);
     SuiteLoader.Loaded loaded =
-        SuiteLoader.load(file, Optional.ofNullable(night), options, store.override(options));
-    if (emit.submits()) {
+        SuiteLoader.load(file, Optional.ofNullable(night), parser, store.override(parser));
+    if (kubernetesJob.submits()) {
       return submit(loaded.plan());
     }
-    if (emit.emits()) {
-      console.print(emit.job(file, loaded.plan(), spec.commandLine().getParseResult()));
+    if (kubernetesJob.emits()) {
+      console.print(
+          kubernetesJob.jobYaml(file, loaded.plan(), spec.commandLine().getParseResult()));
       return ExitCode.VALID;
     }
-    Optional<SuiteShard> part = shard();
-    SuitePlan plan = part.map(loaded.plan()::of).orElse(loaded.plan());
+    Optional<SuiteShard> selectedShard = shard();
+    SuitePlan plan = selectedShard.map(loaded.plan()::of).orElse(loaded.plan());
     if (list) {
-      list(plan, options);
+      list(plan, parser);
       return ExitCode.VALID;
     }
-    loaded.seeds().ifPresent(console::say);
+    loaded.seedsNote().ifPresent(console::say);
     try (Knossos knossos = secondOpinion.start()) {
-      return execute(loaded, plan, request(loaded, part), options, knossos);
+      return execute(loaded, plan, request(loaded, selectedShard), parser, knossos);
     }
   }
 
@@ -201,7 +202,7 @@ public final class SuiteCommand implements Callable<Integer> {
     try {
       return new MergeCommand(
               console,
-              emit.submit(file, plan, spec.commandLine().getParseResult(), local, console),
+              kubernetesJob.submit(file, plan, spec.commandLine().getParseResult(), local, console),
               reports,
               results,
               findings)
@@ -211,15 +212,15 @@ public final class SuiteCommand implements Callable<Integer> {
     }
   }
 
-  private void list(SuitePlan plan, CaseParser options) throws BadArguments {
-    CasePrerequisiteCheck obstacles = new CasePrerequisiteCheck(options);
-    Map<String, Integer> leftOut = new TreeMap<>();
+  private void list(SuitePlan plan, CaseParser parser) throws BadArguments {
+    CasePrerequisiteCheck obstacles = new CasePrerequisiteCheck(parser);
+    Map<String, Integer> skipCounts = new TreeMap<>();
     for (SuiteCase one : plan.cases()) {
-      Optional<String> obstacle = store.isSet() ? obstacles.of(one) : Optional.empty();
+      Optional<String> obstacle = store.isSet() ? obstacles.whyUnavailable(one) : Optional.empty();
       obstacle.ifPresentOrElse(
-          why -> leftOut.merge(why, 1, Integer::sum), () -> console.say(one.command()));
+          why -> skipCounts.merge(why, 1, Integer::sum), () -> console.say(one.command()));
     }
-    leftOut.forEach((why, count) -> console.complain("skipped " + count + ": " + why));
+    skipCounts.forEach((why, count) -> console.complain("skipped " + count + ": " + why));
   }
 
   private void requireEngines() throws BadArguments {
@@ -238,12 +239,13 @@ public final class SuiteCommand implements Callable<Integer> {
         () -> Optional.ofNullable(shard).map(text -> SuiteShard.parse(text, System.getenv())));
   }
 
-  private SuiteReport.Request request(SuiteLoader.Loaded loaded, Optional<SuiteShard> part) {
+  private SuiteReport.Request request(
+      SuiteLoader.Loaded loaded, Optional<SuiteShard> selectedShard) {
     return new SuiteReport.Request(
         loaded.plan().suite(),
         loaded.file(),
         loaded.plan().digest(),
-        part,
+        selectedShard,
         budget == null ? loaded.suite().budget() : Optional.of(budget),
         Optional.of(loaded.suite().mustRun()));
   }
@@ -252,7 +254,7 @@ public final class SuiteCommand implements Callable<Integer> {
       SuiteLoader.Loaded loaded,
       SuitePlan plan,
       SuiteReport.Request request,
-      CaseParser options,
+      CaseParser parser,
       @Nullable Knossos knossos)
       throws BadArguments, FileAccessException {
     reports.replaceOldReports();
@@ -260,58 +262,55 @@ public final class SuiteCommand implements Callable<Integer> {
     Optional<SuiteReport> baselineReport =
         baseline == null ? Optional.empty() : Optional.of(baseline(baseline));
     Optional<String> commit = CurrentCommit.of(loaded.plan());
-    Optional<SuiteFolder> earlier =
+    Optional<SuiteFolder> resumedFolder =
         resume
-            ? SuiteFolder.unfinished(results.folder(), request, commit, Optional.ofNullable(budget))
+            ? SuiteFolder.findUnfinished(
+                results.folder(), request, commit, Optional.ofNullable(budget))
             : Optional.empty();
-    FindingsFolder remembered = findings.folder(results.folder(), plan.suite());
-    FindingMemory memory = remembered.read();
+    FindingsFolder findingsFolder = findings.folder(results.folder(), plan.suite());
+    FindingMemory memory = findingsFolder.read();
     Instant now = WallClock.now();
     SuiteFolder folder =
-        earlier.isPresent()
-            ? earlier.get()
+        resumedFolder.isPresent()
+            ? resumedFolder.get()
             : SuiteFolder.create(results.folder(), plan.suite(), now);
     List<SuiteCase> cases = new ArrayList<>(plan.cases());
-    if (earlier.isPresent()) {
+    if (resumedFolder.isPresent()) {
       cases.addAll(folder.read().replays());
-    } else if (remembered.isNamed()) {
+    } else if (findingsFolder.isExplicit()) {
       cases.addAll(
-          new ReplayCases(loaded.plan(), loaded.quarantine(), options, folder)
+          new ReplayCases(loaded.plan(), loaded.quarantine(), parser, folder)
               .of(memory, request.shard()));
     }
     SuiteReport initialReport =
-        (earlier.isPresent()
-                ? folder.read().within(Optional.ofNullable(budget))
-                : beginning(request, now))
+        (resumedFolder.isPresent()
+                ? folder.read().withBudget(Optional.ofNullable(budget))
+                : emptyReport(request, now))
             .with(
                 cases.stream().map(one -> CaseReport.notRun(one, "not started yet")).toList(),
                 FindingSummary.of(commit, loaded.quarantine()));
     CaseRunFactory runs =
         new CaseRunFactory(
-            options,
-            secondOpinion,
-            Optional.ofNullable(knossos),
-            results.folder(),
-            folder,
-            engines);
+            parser, secondOpinion, Optional.ofNullable(knossos), results.folder(), folder, engines);
     runs.recall(memory);
     return folder.withLock(() -> {
       List<AttemptJson.Line> lines = folder.readAttempts();
-      announce(initialReport, lines, earlier);
+      announce(initialReport, lines, resumedFolder);
       folder.writeStart(initialReport);
-      SuiteRunner.Rules rules = rules(loaded.suite(), initialReport, remembered.isNamed(), memory);
+      SuiteRunner.Rules rules =
+          rules(loaded.suite(), initialReport, findingsFolder.isExplicit(), memory);
       SuitePrinter printer = new SuitePrinter(console);
       SuiteRunner runner = new SuiteRunner(rules, runs, folder, printer);
       runner.resume(lines);
-      SuiteExecution night =
+      SuiteExecution execution =
           new SuiteExecution(
               rules,
               runner,
-              new SuiteShrinker(rules, options, results.folder(), printer),
-              remembered);
-      InterruptHandlers.stopSeries(console, night::interrupt, runner::abandon);
+              new SuiteShrinker(rules, parser, results.folder(), printer),
+              findingsFolder);
+      InterruptHandlers.installForSeries(console, execution::interrupt, runner::abandon);
       return folder.finish(
-          night.run(initialReport, baselineReport), reports, results.folder(), console);
+          execution.run(initialReport, baselineReport), reports, results.folder(), console);
     });
   }
 
@@ -323,7 +322,7 @@ public final class SuiteCommand implements Callable<Integer> {
     }
   }
 
-  private static SuiteReport beginning(SuiteReport.Request request, Instant started) {
+  private static SuiteReport emptyReport(SuiteReport.Request request, Instant started) {
     return new SuiteReport(
         request,
         started,
@@ -356,7 +355,9 @@ public final class SuiteCommand implements Callable<Integer> {
   }
 
   private void announce(
-      SuiteReport initialReport, List<AttemptJson.Line> lines, Optional<SuiteFolder> earlier) {
+      SuiteReport initialReport,
+      List<AttemptJson.Line> lines,
+      Optional<SuiteFolder> resumedFolder) {
     SuiteReport.Request request = initialReport.request();
     console.say(
         "%s: %,d cases%s%s"
@@ -365,9 +366,10 @@ public final class SuiteCommand implements Callable<Integer> {
                 initialReport.cases().size(),
                 request.shard().map(one -> ", shard " + one.label()).orElse(""),
                 request.budget().map(time -> ", at most " + Durations.label(time)).orElse("")));
-    if (earlier.isPresent()) {
+    if (resumedFolder.isPresent()) {
       console.say(
-          "resuming %s, where %,d runs have ended".formatted(earlier.get().path(), lines.size()));
+          "resuming %s, where %,d runs have ended"
+              .formatted(resumedFolder.get().path(), lines.size()));
     } else if (resume) {
       console.say("no interrupted suite found; starting over");
     }

@@ -17,6 +17,8 @@ record SuiteExecution(
     SuiteRunner.Rules rules, SuiteRunner runner, SuiteShrinker shrinker, FindingsFolder findings) {
 
   /**
+   * Runs the night, and returns its final report.
+   *
    * @param initial the report before any case has run
    */
   SuiteReport run(SuiteReport initial, Optional<SuiteReport> baseline)
@@ -26,19 +28,20 @@ record SuiteExecution(
       cases = shrinker.shrink(cases, runner::elapsed);
     }
     SuiteReport report =
-        findings.add(initial.ended(runner.elapsed(), !runner.wasInterrupted(), List.of(), cases));
+        findings.recordNight(
+            initial.ended(runner.elapsed(), !runner.wasInterrupted(), List.of(), cases));
     List<String> problems = new ArrayList<>();
-    report.tracked().quarantine().stream()
+    report.findingSummary().quarantine().stream()
         .filter(entry -> entry.isExpired(report.night().date()))
         .map(Quarantine::expirySentence)
         .forEach(problems::add);
     problems.addAll(report.shortfall());
-    baseline.ifPresent(
-        it -> problems.addAll(BaselineComparison.worse(report, it, rules.suite().tolerance())));
-    return report.ended(report.wall(), report.complete(), problems, report.cases());
+    baseline.ifPresent(it ->
+        problems.addAll(BaselineComparison.regressions(report, it, rules.suite().tolerance())));
+    return report.ended(report.wallTime(), report.complete(), problems, report.cases());
   }
 
-  /** From any thread. */
+  /** Stops the cases and the shrinking. Thread-safe. */
   void interrupt() {
     runner.interrupt();
     shrinker.stop();

@@ -43,15 +43,15 @@ record SuiteFolder(RunFolder folder) {
    *
    * @param budget the new budget; a suite that ran out of its budget can continue with a larger one
    */
-  static Optional<SuiteFolder> unfinished(
-      Path results, SuiteReport.Request asked, Optional<String> commit, Optional<Duration> budget)
+  static Optional<SuiteFolder> findUnfinished(
+      Path results, SuiteReport.Request request, Optional<String> commit, Optional<Duration> budget)
       throws FileAccessException {
-    for (SuiteFolder each : all(results, asked.suite()).reversed()) {
+    for (SuiteFolder each : all(results, request.suite()).reversed()) {
       Optional<SuiteReport> report = each.readIfPossible();
       if (report.isPresent()
-          && report.get().request().digest().equals(asked.digest())
-          && report.get().request().shard().equals(asked.shard())
-          && report.get().tracked().commit().or(() -> commit).equals(commit)) {
+          && report.get().request().digest().equals(request.digest())
+          && report.get().request().shard().equals(request.shard())
+          && report.get().findingSummary().commit().or(() -> commit).equals(commit)) {
         return !report.get().complete() || hasMoreTime(report.get(), budget)
             ? Optional.of(each)
             : Optional.empty();
@@ -64,7 +64,7 @@ record SuiteFolder(RunFolder folder) {
     Optional<Duration> before = report.request().budget();
     return report.count(CaseStatus.NOT_RUN) > 0
         && before.isPresent()
-        && budget.filter(more -> more.compareTo(before.get()) > 0).isPresent();
+        && budget.filter(newBudget -> newBudget.compareTo(before.get()) > 0).isPresent();
   }
 
   /** The folders of all suites with this name, the oldest first. */
@@ -169,17 +169,17 @@ record SuiteFolder(RunFolder folder) {
    */
   List<AttemptJson.Line> readAttempts() throws FileAccessException {
     List<AttemptJson.Line> lines = new ArrayList<>();
-    StringBuilder whole = new StringBuilder();
+    StringBuilder completeLines = new StringBuilder();
     if (Files.exists(path().resolve(RESULTS))) {
       for (String line : folder.read(RESULTS).lines().toList()) {
         try {
           lines.add(AttemptJson.readLine(line));
-          whole.append(line).append('\n');
+          completeLines.append(line).append('\n');
         } catch (IllegalArgumentException e) {
           break;
         }
       }
-      folder.write(RESULTS, whole.toString());
+      folder.write(RESULTS, completeLines.toString());
     }
     return lines;
   }

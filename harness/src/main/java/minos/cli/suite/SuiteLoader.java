@@ -23,10 +23,7 @@ import minos.suite.SuitePlan;
 import minos.suite.file.SuiteParser;
 import minos.yaml.MalformedYamlException;
 
-/**
- * Loads a suite from a file, or by the name of one that comes with Minos, and rejects mistakes in
- * it.
- */
+/** Loads and validates a suite, from a file or by the name of a bundled suite. */
 final class SuiteLoader {
   /** More than any date such as 20270131, and small enough for seeds to fit into a long. */
   private static final long NIGHT_MAX = 999_999_999;
@@ -36,84 +33,93 @@ final class SuiteLoader {
   /**
    * A suite whose cases have been validated.
    *
-   * @param seeds where they come from, in one line; empty if they are those of the file or of the
+   * @param seedsNote one line on the source of the seeds; empty if they come from the file or the
    *     user
-   * @param quarantine of the file and of the descriptions
+   * @param quarantine the quarantine entries of the suite file and of the store descriptions
    */
   record Loaded(
       String file,
       Suite suite,
       SuitePlan plan,
-      Optional<String> seeds,
+      Optional<String> seedsNote,
       List<Quarantine> quarantine) {}
 
   /**
-   * @param named a file, or {@code smoke} for the shipped {@code smoke.yaml}
-   * @param asked the night whose seeds the matrices get; empty to leave that to the file
-   * @param choice the store to test instead of the one in the file
+   * Loads a suite and plans its cases.
+   *
+   * @param fileOrName a file, or a name such as {@code smoke} for the bundled {@code smoke.yaml}
+   * @param requestedNight the night that determines the seeds of the matrices; empty to let the
+   *     file decide
+   * @param override the store to test instead of the one in the file
    * @throws BadArguments with file, line, mistake and advice
    */
-  static Loaded load(String named, Optional<Long> asked, CaseParser options, StoreOverride choice)
+  static Loaded load(
+      String fileOrName,
+      Optional<Long> requestedNight,
+      CaseParser caseParser,
+      StoreOverride override)
       throws BadArguments, FileAccessException {
-    long night = asked.orElse(0L);
+    long night = requestedNight.orElse(0L);
     if (night < 0 || night > NIGHT_MAX) {
       throw new BadArguments("--night %d: must be from 0 to %d".formatted(night, NIGHT_MAX));
     }
-    SuiteSource source = SuiteSource.find(named);
+    SuiteSource source = SuiteSource.find(fileOrName);
     SuiteParser reader =
         new SuiteParser(
-            new SuiteParser.Options(CaseParser.optionNames(), usual()), source.neighbours());
+            new SuiteParser.Options(CaseParser.optionNames(), defaultOptions()),
+            source.includeReader());
 
     try {
       Suite suite = reader.read(source.file(), source.text());
       SuitePlan plan = SuitePlan.of(suite);
-      requireRunnable(plan, suite.mustRun().share() < 1, choice, options);
+      requireRunnable(plan, suite.mustRun().share() < 1, override, caseParser);
       rejectUnmatchedPatterns(
           source.file(),
           suite,
-          withStoreNames(plan, options),
-          withStoreNames(plan.withStore(choice), options));
+          withStoreNames(plan, caseParser),
+          withStoreNames(plan.withStore(override), caseParser));
       Optional<CurrentCommit> commit =
-          asked.isEmpty() && suite.seedsFromCommit()
+          requestedNight.isEmpty() && suite.seedsFromCommit()
               ? CurrentCommit.find(System.getenv(), Path.of(""))
               : Optional.empty();
       Suite tonight = suite.forNight(commit.map(CurrentCommit::night).orElse(night));
-      SuitePlan chosen = withStoreNames(SuitePlan.of(tonight).withStore(choice), options);
+      SuitePlan overridden = withStoreNames(SuitePlan.of(tonight).withStore(override), caseParser);
       return new Loaded(
           source.file(),
           tonight,
-          suite.drawsVariables() ? withDrawnVariables(chosen, options) : chosen,
-          commit.map(CurrentCommit::inWords),
-          quarantine(suite, chosen, options));
+          suite.randomizesVariables() ? withDrawnVariables(overridden, caseParser) : overridden,
+          commit.map(CurrentCommit::describeSeeds),
+          quarantine(suite, overridden, caseParser));
     } catch (MalformedYamlException | SuitePlan.DuplicateCase e) {
       throw new BadArguments(String.valueOf(e.getMessage()));
     }
   }
 
   /**
-   * Rejects mistakes in the file. A case that only the chosen store does not support is not a
-   * mistake.
+   * Rejects mistakes in the file. A case is not a mistake if only the overriding store lacks
+   * support for it.
    *
    * @param expectsSkips whether the file is meant for stores that lack some of its workloads
    */
   private static void requireRunnable(
-      SuitePlan plan, boolean expectsSkips, StoreOverride choice, CaseParser options)
+      SuitePlan plan, boolean expectsSkips, StoreOverride override, CaseParser caseParser)
       throws BadArguments {
-    Optional<BadArguments> unserved = Optional.empty();
+    Optional<BadArguments> firstObstacle = Optional.empty();
     boolean canRun = false;
-    for (SuiteCase ofFile : plan.cases()) {
-      Optional<SuiteCase> chosen = choice.applyTo(ofFile);
-      Optional<BadArguments> obstacle = chosen.flatMap(one -> obstacle(one, options));
+    for (SuiteCase original : plan.cases()) {
+      Optional<SuiteCase> overridden = override.applyTo(original);
+      Optional<BadArguments> obstacle =
+          overridden.flatMap(testCase -> obstacle(testCase, caseParser));
       if (obstacle.isPresent()
-          && !(expectsSkips && options.lacksWorkload(ofFile))
-          && (choice.isNone() || obstacle(ofFile, options).isPresent())) {
+          && !(expectsSkips && caseParser.lacksWorkload(original))
+          && (override.isNone() || obstacle(original, caseParser).isPresent())) {
         throw obstacle.get();
       }
-      canRun |= chosen.isPresent() && obstacle.isEmpty();
-      unserved = unserved.or(() -> obstacle);
+      canRun |= overridden.isPresent() && obstacle.isEmpty();
+      firstObstacle = firstObstacle.or(() -> obstacle);
     }
     if (!canRun) {
-      throw unserved.orElseGet(() ->
+      throw firstObstacle.orElseGet(() ->
           new BadArguments(
               "suite "
                   + plan.suite()
@@ -122,75 +128,76 @@ final class SuiteLoader {
     }
   }
 
-  private static Optional<BadArguments> obstacle(SuiteCase one, CaseParser options) {
+  private static Optional<BadArguments> obstacle(SuiteCase testCase, CaseParser caseParser) {
     try {
-      ResolvedRun unused = options.parse(one);
+      ResolvedRun unused = caseParser.parse(testCase);
       return Optional.empty();
     } catch (BadArguments e) {
       return Optional.of(e);
     }
   }
 
-  private static SuitePlan withStoreNames(SuitePlan plan, CaseParser options) throws BadArguments {
-    List<SuiteCase> cases = new ArrayList<>();
-    for (SuiteCase one : plan.cases()) {
-      cases.add(options.withStoreName(one));
-    }
-    return new SuitePlan(plan.suite(), List.copyOf(cases));
-  }
-
-  private static SuitePlan withDrawnVariables(SuitePlan plan, CaseParser options)
+  private static SuitePlan withStoreNames(SuitePlan plan, CaseParser caseParser)
       throws BadArguments {
     List<SuiteCase> cases = new ArrayList<>();
-    for (SuiteCase one : plan.cases()) {
-      cases.add(one.drawing(options.described(one).varied()));
+    for (SuiteCase testCase : plan.cases()) {
+      cases.add(caseParser.withStoreName(testCase));
     }
     return new SuitePlan(plan.suite(), List.copyOf(cases));
   }
 
-  private static List<Quarantine> quarantine(Suite suite, SuitePlan plan, CaseParser options)
+  private static SuitePlan withDrawnVariables(SuitePlan plan, CaseParser caseParser)
+      throws BadArguments {
+    List<SuiteCase> cases = new ArrayList<>();
+    for (SuiteCase testCase : plan.cases()) {
+      cases.add(testCase.withRandomVariables(caseParser.suiteSettings(testCase).variedVariables()));
+    }
+    return new SuitePlan(plan.suite(), List.copyOf(cases));
+  }
+
+  private static List<Quarantine> quarantine(Suite suite, SuitePlan plan, CaseParser caseParser)
       throws BadArguments {
     Set<Quarantine> all = new LinkedHashSet<>(suite.quarantine());
-    for (SuiteCase one : plan.cases()) {
-      all.addAll(options.described(one).quarantine());
+    for (SuiteCase testCase : plan.cases()) {
+      all.addAll(caseParser.suiteSettings(testCase).quarantine());
     }
     return List.copyOf(all);
   }
 
   private static void rejectUnmatchedPatterns(
-      String file, Suite suite, SuitePlan ofFile, SuitePlan chosen) throws BadArguments {
+      String file, Suite suite, SuitePlan original, SuitePlan overridden) throws BadArguments {
     List<SuiteCase> cases =
-        Stream.concat(ofFile.cases().stream(), chosen.cases().stream()).toList();
-    for (String named : suite.mustRun().cases()) {
-      if (cases.stream().noneMatch(one -> one.matchesName(named))) {
+        Stream.concat(original.cases().stream(), overridden.cases().stream()).toList();
+    for (String namePattern : suite.mustRun().cases()) {
+      if (cases.stream().noneMatch(testCase -> testCase.matchesName(namePattern))) {
         throw new BadArguments(
             "%s: no case matches '%s' in 'must-run'; write '<classname> <name>' as in junit.xml, with * for any text"
-                .formatted(file, named));
+                .formatted(file, namePattern));
       }
     }
     for (Quarantine entry : suite.quarantine()) {
       if (entry.target() instanceof Quarantine.Cases(String pattern)
-          && cases.stream().noneMatch(one -> one.matchesName(pattern))) {
+          && cases.stream().noneMatch(testCase -> testCase.matchesName(pattern))) {
         throw new BadArguments(
             "%s: no case matches '%s'; write '<classname> <name>' as in junit.xml, with * for any text, or remove the entry"
-                .formatted(entry.where(), pattern));
+                .formatted(entry.location(), pattern));
       }
     }
   }
 
   /** Default options of cases: the same for every store, simulated and with seed 1. */
-  private static Map<String, String> usual() {
-    RunDescription usual =
+  private static Map<String, String> defaultOptions() {
+    RunDescription defaultOptions =
         RunDescription.EMPTY.with(RunOptions.IN, World.SIM).with(RunOptions.SEED, 1L);
-    for (RunOption<?> named :
+    for (RunOption<?> option :
         List.of(
             RunOptions.SYSTEM,
             RunOptions.WORKLOAD,
             RunOptions.FAULTS,
             RunOptions.NODES,
             RunOptions.TIME)) {
-      usual = usual.withItsDefault(named);
+      defaultOptions = defaultOptions.withExplicitDefault(option);
     }
-    return usual.texts();
+    return defaultOptions.toStringMap();
   }
 }

@@ -20,9 +20,9 @@ import minos.suite.report.FindingText;
 
 /** Prints the progress and the result of a suite. */
 final class SuitePrinter {
-  private static final Duration EVERY = Duration.ofSeconds(10);
-  private static final int BAD_MAX = 20;
-  private static final int WHY_MAX = 3;
+  private static final Duration PROGRESS_INTERVAL = Duration.ofSeconds(10);
+  private static final int FAILURE_GROUPS_MAX = 20;
+  private static final int REASONS_MAX = 3;
 
   private final Console console;
   private Duration printedAt = Duration.ZERO;
@@ -36,7 +36,7 @@ final class SuitePrinter {
    * Prints the result of a case, unless it is quarantined, or was simulated and passed: there are
    * hundreds of those.
    */
-  void finished(CaseReport report) {
+  void printResult(CaseReport report) {
     boolean quiet =
         switch (report.status()) {
           case PASSED -> report.testCase().isSimulated();
@@ -54,14 +54,16 @@ final class SuitePrinter {
     }
   }
 
-  void retrying(SuiteCase one, CaseRunResult failed) {
-    console.say("%-11s %s: %s".formatted("again", name(one), Paint.harmless(failed.reason())));
+  void printRetry(SuiteCase testCase, CaseRunResult failed) {
+    console.say("%-11s %s: %s".formatted("again", name(testCase), Paint.harmless(failed.reason())));
   }
 
   /** A log gets a line only if more cases have ended without a line of their own. */
-  void progress(List<CaseReport> done, int cases, Duration elapsed) {
-    long ranCount = done.stream().filter(each -> !each.status().isLeftOut()).count(); boolean hasChanged = ranCount > printedCount;
-    if (elapsed.minus(printedAt).compareTo(EVERY) >= 0 && (hasChanged || console.live())) {
+  void printProgress(List<CaseReport> done, int cases, Duration elapsed) {
+    long ranCount = done.stream().filter(each -> !each.status().isLeftOut()).count();
+    boolean hasChanged = ranCount > printedCount;
+    if (elapsed.minus(printedAt).compareTo(PROGRESS_INTERVAL) >= 0
+        && (hasChanged || console.live())) {
       printedAt = elapsed;
       printedCount = ranCount;
       long skipped = done.size() - ranCount;
@@ -72,7 +74,7 @@ final class SuitePrinter {
               done.size(),
               cases,
               skipped == 0 ? "" : " (" + skipped + " skipped)",
-              SuiteReport.readable(elapsed)));
+              SuiteReport.formatDuration(elapsed)));
     }
   }
 
@@ -81,12 +83,14 @@ final class SuitePrinter {
    */
   void printSummary(SuiteReport report, Path results, Path folder) {
     printFindings(report);
-    List<FailureGroup> bad = FailureGroup.of(report.bad());
-    for (FailureGroup group : bad.subList(0, Math.min(BAD_MAX, bad.size()))) {
+    List<FailureGroup> failureGroups = FailureGroup.of(report.casesFailingSuite());
+    for (FailureGroup group :
+        failureGroups.subList(0, Math.min(FAILURE_GROUPS_MAX, failureGroups.size()))) {
       CaseReport each = group.first();
       console.say("");
       console.say(each.status().label() + " " + name(each.testCase()));
-      List<String> reasons = each.why().stream().limit(WHY_MAX).map(Paint::harmless).toList();
+      List<String> reasons =
+          each.allReasons().stream().limit(REASONS_MAX).map(Paint::harmless).toList();
       TerminalReport.labelled("why", reasons, console.columns()).forEach(console::say);
       console.say("  repeat  " + each.command());
       each.folder().ifPresent(run -> console.say("  folder  " + results.resolve(run)));
@@ -95,12 +99,13 @@ final class SuitePrinter {
               found -> console.say("  finding " + found.fingerprint() + " " + found.inWords()));
       group.othersInWords().ifPresent(others -> console.say("  also    " + Paint.harmless(others)));
     }
-    if (bad.size() > BAD_MAX) {
-      console.say((bad.size() - BAD_MAX) + " more are in " + folder + "/summary.md");
+    if (failureGroups.size() > FAILURE_GROUPS_MAX) {
+      console.say(
+          (failureGroups.size() - FAILURE_GROUPS_MAX) + " more are in " + folder + "/summary.md");
     }
     printNextSteps(report);
-    report.findings().forEach(finding -> console.say("problem: " + Paint.harmless(finding)));
-    leftOut(report).forEach((why, count) -> console.say("skipped " + count + ": " + why));
+    report.problems().forEach(finding -> console.say("problem: " + Paint.harmless(finding)));
+    countSkipReasons(report).forEach((why, count) -> console.say("skipped " + count + ": " + why));
     report
         .notTested()
         .forEach((store, limits) ->
@@ -113,35 +118,35 @@ final class SuitePrinter {
                 report.request().suite(),
                 report.verdict().name(),
                 report.inWords(),
-                SuiteReport.readable(report.wall()),
+                SuiteReport.formatDuration(report.wallTime()),
                 folder));
   }
 
   private void printFindings(SuiteReport report) {
-    FindingText.headline(report.tracked())
+    FindingText.headline(report.findingSummary())
         .ifPresent(counts -> console.say("\nfindings: " + counts));
-    for (TrackedFinding each : report.tracked().findings()) {
-      FindingText words = new FindingText(each);
+    for (TrackedFinding each : report.findingSummary().findings()) {
+      FindingText findingText = new FindingText(each);
       console.say(
           Paint.harmless(
               "%-8s  %s  %s  %s %s, %s%s"
                   .formatted(
                       each.status().label(),
                       each.fingerprint(),
-                      words.title(report),
-                      words.picture(),
-                      words.rate(),
-                      words.commits(),
+                      findingText.title(report),
+                      findingText.sparkline(),
+                      findingText.rate(),
+                      findingText.commitRange(),
                       each.quarantine().map(any -> ", quarantined").orElse(""))));
     }
     report
-        .tracked()
+        .findingSummary()
         .warnings()
         .forEach(warning -> console.say("warning: " + Paint.harmless(warning)));
   }
 
   private void printNextSteps(SuiteReport report) {
-    for (TrackedFinding each : report.tracked().findings()) {
+    for (TrackedFinding each : report.findingSummary().findings()) {
       Map<String, String> steps = new FindingText(each).nextSteps(report);
       if (steps.isEmpty()) {
         continue;
@@ -153,33 +158,35 @@ final class SuitePrinter {
       if (each.key().isProvisional()) {
         console.say(
             "  that line covers all bugs with this symptom; "
-                + (report.tracked().folder().isEmpty()
+                + (report.findingSummary().folder().isEmpty()
                     ? "--findings DIR finds the trigger"
                     : "the next suite looks for the trigger again"));
       }
     }
   }
 
-  void shrinking(Symptom symptom, Duration time) {
+  void printShrinkStart(Symptom symptom, Duration time) {
     console.say(
         "%-11s %s, for at most %s"
             .formatted(
                 "shrinking",
                 Paint.harmless(symptom.store() + ": " + symptom.inWords()),
-                SuiteReport.readable(time)));
+                SuiteReport.formatDuration(time)));
   }
 
-  void notShrunk(String why) {
+  void warnNotShrunk(String why) {
     console.complain("warning: cannot shrink that run: " + why);
   }
 
-  private static Map<String, Integer> leftOut(SuiteReport report) {
+  private static Map<String, Integer> countSkipReasons(SuiteReport report) {
     Map<String, Integer> reasons = new TreeMap<>();
-    report.leftOut().forEach(each -> reasons.merge(Paint.harmless(each.reason()), 1, Integer::sum));
+    report
+        .skippedCases()
+        .forEach(each -> reasons.merge(Paint.harmless(each.reason()), 1, Integer::sum));
     return reasons;
   }
 
-  private static String name(SuiteCase one) {
-    return Paint.harmless(one.store() + ": " + one.title());
+  private static String name(SuiteCase testCase) {
+    return Paint.harmless(testCase.store() + ": " + testCase.title());
   }
 }

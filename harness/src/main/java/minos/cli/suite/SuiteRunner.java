@@ -45,7 +45,7 @@ final class SuiteRunner {
       List.of(Duration.ZERO, Duration.ofSeconds(45), Duration.ofSeconds(75));
 
   private final Rules rules;
-  private final CaseRunFactory runs;
+  private final CaseRunFactory runFactory;
   private final SuitePrinter printer;
   private final SuiteFolder folder;
   private final RealTime clock = new RealTime();
@@ -53,12 +53,12 @@ final class SuiteRunner {
 
   private final List<Integer> pending = new ArrayList<>();
   private final Set<Symptom> toShrink = new HashSet<>();
-  private final CaseAttempts progress;
+  private final CaseAttempts caseAttempts;
   private final Map<Integer, CaseReport> reports = new TreeMap<>();
-  private final ParallelRuns<Started, CaseRunResult> pool = new ParallelRuns<>();
+  private final ParallelRuns<ActiveRun, CaseRunResult> pool = new ParallelRuns<>();
 
   /** The time used before the suite was interrupted. */
-  private Duration spent = Duration.ZERO;
+  private Duration elapsedBeforeResume = Duration.ZERO;
 
   private int gracePeriod;
   private volatile @Nullable String stopReason;
@@ -67,11 +67,11 @@ final class SuiteRunner {
   /**
    * The cases of a suite and the limits for running them.
    *
-   * @param suite as in its file; replays come first, then the cases that must run
-   * @param budget replaces the one in the file
-   * @param parallel number of simulated runs at a time
-   * @param realTime decides on the number of other runs
-   * @param shrinks whether time must be left for shrinking
+   * @param suite the suite as in its file; replays run first, then the cases that must run
+   * @param budget overrides the budget in the file
+   * @param parallel the number of concurrent simulated runs
+   * @param realTime limits the number of concurrent real-time runs
+   * @param shrinks whether time must be reserved for shrinking
    */
   record Rules(
       Suite suite,
@@ -84,17 +84,18 @@ final class SuiteRunner {
       FindingMatcher matcher) {}
 
   /**
-   * @param asRun the case with the seed, the faults and the time of this run
+   * @param effectiveCase the case with the seed, the faults and the time of this run
    * @param replaced the indexes of the cases whose time it takes; see {@link LongerRuns}
    */
-  private record Started(int index, SuiteCase asRun, CaseRun run, List<Integer> replaced) {}
+  private record ActiveRun(
+      int index, SuiteCase effectiveCase, CaseRun run, List<Integer> replaced) {}
 
-  SuiteRunner(Rules rules, CaseRunFactory runs, SuiteFolder folder, SuitePrinter printer) {
+  SuiteRunner(Rules rules, CaseRunFactory runFactory, SuiteFolder folder, SuitePrinter printer) {
     this.rules = rules;
-    this.runs = runs;
+    this.runFactory = runFactory;
     this.folder = folder;
     this.printer = printer;
-    this.progress = new CaseAttempts(rules);
+    this.caseAttempts = new CaseAttempts(rules);
     IntStream.range(0, rules.cases().size())
         .boxed()
         .sorted(
@@ -106,13 +107,13 @@ final class SuiteRunner {
   /** Adds the attempts from before an interruption. */
   void resume(List<AttemptJson.Line> lines) {
     for (AttemptJson.Line line : lines) {
-      progress.attempted(line.index(), line.attempt());
-      spent = line.elapsed();
+      caseAttempts.attempted(line.index(), line.attempt());
+      elapsedBeforeResume = line.elapsed();
     }
-    for (int index : progress.attempted()) {
-      if (!progress.shouldRetry(index)) {
+    for (int index : caseAttempts.attempted()) {
+      if (!caseAttempts.shouldRetry(index)) {
         pending.remove(Integer.valueOf(index));
-        finish(index, progress.outcome(index));
+        finish(index, caseAttempts.outcome(index));
       }
     }
   }
@@ -129,15 +130,16 @@ final class SuiteRunner {
         break;
       }
       try {
-        Optional<ParallelRuns.Ended<Started, CaseRunResult>> one = pool.next(POLL_INTERVAL);
-        if (one.isPresent()) {
-          handle(one.get().job(), one.get().result());
+        Optional<ParallelRuns.CompletedJob<ActiveRun, CaseRunResult>> endedRun =
+            pool.next(POLL_INTERVAL);
+        if (endedRun.isPresent()) {
+          handle(endedRun.get().job(), endedRun.get().result());
         }
       } catch (InterruptedException e) {
         Thread.currentThread().interrupt();
         interrupt();
       }
-      printer.progress(List.copyOf(reports.values()), rules.cases().size(), elapsed());
+      printer.printProgress(List.copyOf(reports.values()), rules.cases().size(), elapsed());
       enforceBudget();
     }
     for (int index : pending) {
@@ -146,20 +148,18 @@ final class SuiteRunner {
     return List.copyOf(reports.values());
   }
 
-  /** Real time so far, including that before an interruption. */
+  /** The real time used so far, including the time before an interruption. */
   Duration elapsed() {
-    return spent.plusNanos(clock.nanos());
+    return elapsedBeforeResume.plusNanos(clock.nanos());
   }
 
-  /** Starts no further run, and stops the clients of running ones. From any thread. */
+  /** Starts no further run, and stops the clients of active runs. Thread-safe. */
   void stop(String why) {
     stopReason = why;
     pool.active().forEach(started -> started.run().stop());
   }
 
-  /**
-   * Stops the suite because the user interrupted it; the user can resume it later. From any thread.
-   */
+  /** Stops the suite because the user interrupted it; the user can resume it later. Thread-safe. */
   void interrupt() {
     interrupted = true;
     stop("the suite was interrupted");
@@ -169,7 +169,7 @@ final class SuiteRunner {
     return interrupted;
   }
 
-  /** Aborts all runs, before the program ends. From any thread. */
+  /** Aborts all runs, before the program ends. Thread-safe. */
   void abandon() {
     pool.active().forEach(started -> started.run().abandon());
   }
@@ -178,52 +178,52 @@ final class SuiteRunner {
     Iterator<Integer> next = pending.iterator();
     while (next.hasNext() && stopReason == null && !stopsAfterFailure()) {
       int index = next.next();
-      SuiteCase one = rules.cases().get(index);
+      SuiteCase testCase = rules.cases().get(index);
       if (isBeingReplaced(index)) {
         continue;
       }
-      Optional<String> obstacle = runs.unavailable(one);
+      Optional<String> obstacle = runFactory.whyUnavailable(testCase);
       if (obstacle.isPresent()) {
         next.remove();
-        finish(index, reportUnavailable(one, obstacle.get()));
-      } else if (!hasCapacity(one)) {
+        finish(index, reportUnavailable(testCase, obstacle.get()));
+      } else if (!hasCapacity(testCase)) {
         return;
-      } else if (fitsBudget(one)) {
+      } else if (fitsBudget(testCase)) {
         next.remove();
         start(index);
       }
     }
   }
 
-  private CaseReport reportUnavailable(SuiteCase one, String obstacle) {
-    return one.ifAvailable()
-        ? CaseReport.unavailable(one, obstacle)
+  private CaseReport reportUnavailable(SuiteCase testCase, String obstacle) {
+    return testCase.ifAvailable()
+        ? CaseReport.unavailable(testCase, obstacle)
         : new CaseReport(
-            one,
+            testCase,
             CaseStatus.ERROR,
             obstacle + " (to skip this case instead, set 'if-available: true')",
             List.of());
   }
 
-  private boolean hasCapacity(SuiteCase one) throws BadArguments {
-    boolean simulated = one.isSimulated();
-    boolean alike =
+  private boolean hasCapacity(SuiteCase testCase) throws BadArguments {
+    boolean simulated = testCase.isSimulated();
+    boolean isSameTimeMode =
         pool.active().stream()
             .allMatch(other -> rules.cases().get(other.index()).isSimulated() == simulated);
-    if (!alike || simulated) {
-      return alike && pool.active().size() < rules.parallel();
+    if (!isSameTimeMode || simulated) {
+      return isSameTimeMode && pool.active().size() < rules.parallel();
     }
-    boolean canShare = runs.runsSideBySide(one);
-    for (Started other : pool.active()) {
-      canShare &= runs.runsSideBySide(rules.cases().get(other.index()));
+    boolean canShare = runFactory.runsSideBySide(testCase);
+    for (ActiveRun other : pool.active()) {
+      canShare &= runFactory.runsSideBySide(rules.cases().get(other.index()));
     }
-    return rules.realTime().hasRoom(pool.active().stream().map(Started::run).toList(), canShare);
+    return rules.realTime().tryAdmit(pool.active().stream().map(ActiveRun::run).toList(), canShare);
   }
 
-  private boolean fitsBudget(SuiteCase one) {
+  private boolean fitsBudget(SuiteCase testCase) {
     NightBudget budget = new NightBudget(rules.budget());
-    Duration end = elapsed().plus(forecast.of(one));
-    return one.replay().isPresent()
+    Duration end = elapsed().plus(forecast.of(testCase));
+    return testCase.replay().isPresent()
         ? budget.allowsReplay(elapsed(), end)
         : budget.allowsCase(end, toShrink.size());
   }
@@ -232,20 +232,20 @@ final class SuiteRunner {
     return rules.cases().get(index).replay().isPresent();
   }
 
-  /** A quarantined finding must not take the time of cases that have to run. */
-  private void reserveTimeToShrink(SuiteCase one, CaseRunResult attempt) {
+  /** Shrinking a quarantined finding must not take time from cases that have to run. */
+  private void reserveTimeToShrink(SuiteCase testCase, CaseRunResult attempt) {
     boolean hasSpareTime = rules.suite().mustRun().share() < 0.5;
-    FindingMatcher.occurrences(one, attempt).stream()
-        .filter(it -> rules.shrinks() && rules.matcher().needsShrinking(one, it))
-        .filter(it -> hasSpareTime || rules.matcher().quarantineOf(one, it).isEmpty())
+    FindingMatcher.occurrences(testCase, attempt).stream()
+        .filter(it -> rules.shrinks() && rules.matcher().needsShrinking(testCase, it))
+        .filter(it -> hasSpareTime || rules.matcher().quarantineOf(testCase, it).isEmpty())
         .forEach(it -> toShrink.add(it.symptom()));
   }
 
   private void start(int index) throws FileAccessException, BadArguments {
     List<Integer> replaced = casesToReplace(index);
-    SuiteCase behind = LongerRuns.extended(behindKnownBugs(index), replaced.size());
-    CaseRun run = runs.start(index, behind, progress.attempts(index).size() + 1);
-    pool.start(new Started(index, behind, run, replaced), run::execute);
+    SuiteCase testCase = LongerRuns.extended(withoutKnownTriggers(index), replaced.size());
+    CaseRun run = runFactory.start(index, testCase, caseAttempts.attempts(index).size() + 1);
+    pool.start(new ActiveRun(index, testCase, run, replaced), run::execute);
   }
 
   private List<Integer> casesToReplace(int index) {
@@ -256,7 +256,7 @@ final class SuiteRunner {
       count--;
     }
     return pending.stream()
-        .filter(other -> progress.attempts(other).isEmpty() && !isBeingReplaced(other))
+        .filter(other -> caseAttempts.attempts(other).isEmpty() && !isBeingReplaced(other))
         .filter(other -> longer.canReplace(one, rules.cases().get(other)))
         .limit(count)
         .toList();
@@ -266,7 +266,7 @@ final class SuiteRunner {
     return pool.active().stream().anyMatch(started -> started.replaced().contains(index));
   }
 
-  private void skipReplacedCases(Started passed) {
+  private void skipReplacedCases(ActiveRun passed) {
     pending.removeAll(passed.replaced());
     passed
         .replaced()
@@ -278,64 +278,67 @@ final class SuiteRunner {
                     "the store starts slowly, so a longer run with another seed took its place")));
   }
 
-  private SuiteCase behindKnownBugs(int index) {
-    SuiteCase next = progress.next(index);
-    return runs.without(rules.matcher().quarantinedTriggers(next.store()), next);
+  private SuiteCase withoutKnownTriggers(int index) {
+    SuiteCase next = caseAttempts.next(index);
+    return runFactory.withoutTriggers(rules.matcher().quarantinedTriggers(next.store()), next);
   }
 
-  /** Whether a run has met a quarantined bug whose trigger was not known at its start. */
-  private boolean canNowLookBehind(Started ended) {
-    return progress.outcome(ended.index()).status() == CaseStatus.QUARANTINED
-        && !behindKnownBugs(ended.index())
+  /**
+   * Whether a run hit a quarantined bug whose trigger was unknown when the run started, so that a
+   * retry can avoid the bug.
+   */
+  private boolean canNowAvoidBug(ActiveRun ended) {
+    return caseAttempts.outcome(ended.index()).status() == CaseStatus.QUARANTINED
+        && !withoutKnownTriggers(ended.index())
             .option(SuiteCase.FAULTS)
-            .equals(ended.asRun().option(SuiteCase.FAULTS));
+            .equals(ended.effectiveCase().option(SuiteCase.FAULTS));
   }
 
-  private void handle(Started ended, Attempt<CaseRunResult> result) throws FileAccessException {
+  private void handle(ActiveRun ended, Attempt<CaseRunResult> result) throws FileAccessException {
     int index = ended.index();
-    runs.release(index);
+    runFactory.release(index);
     if (result instanceof Attempt.Failed<CaseRunResult>) {
       stop("the results could not be written");
     }
     CaseRunResult attempt = result.orThrow(FileAccessException.class);
-    SuiteCase asked = rules.cases().get(index);
+    SuiteCase testCase = rules.cases().get(index);
     if (stopReason != null && attempt.ending() != CaseRunResult.Ending.INVALID) {
       finish(
           index,
           isReplay(index)
-                  || progress.attempts(index).stream().anyMatch(it -> it.finding().isPresent())
+                  || caseAttempts.attempts(index).stream().anyMatch(it -> it.finding().isPresent())
               ? reportUnstarted(index)
-              : CaseReport.notRun(asked, "stopped early: " + stopReason));
+              : CaseReport.notRun(testCase, "stopped early: " + stopReason));
       return;
     }
     // A run in real time ends at its first violation, and then says nothing about the length of
     // others.
     boolean endedEarly =
-        !asked.isSimulated()
+        !testCase.isSimulated()
             && attempt.ending() == CaseRunResult.Ending.INVALID
-            && asked.expects() == SuiteCase.Expectation.VALID;
+            && testCase.expectation() == SuiteCase.Expectation.VALID;
     if (stopReason == null && !attempt.ending().isError() && !endedEarly) {
-      forecast.took(ended.asRun(), attempt.times().wall());
+      forecast.recordDuration(ended.effectiveCase(), attempt.times().wallTime());
     }
     if (attempt.ending() == CaseRunResult.Ending.VALID) {
       skipReplacedCases(ended);
     }
 
-    progress.attempted(index, attempt);
-    reserveTimeToShrink(asked, attempt);
+    caseAttempts.attempted(index, attempt);
+    reserveTimeToShrink(testCase, attempt);
     folder.append(new AttemptJson.Line(index, elapsed(), attempt));
-    if (canNowLookBehind(ended)) {
+    if (canNowAvoidBug(ended)) {
       pending.addFirst(index);
-    } else if (!progress.shouldRetry(index)) {
-      finish(index, progress.outcome(index));
+    } else if (!caseAttempts.shouldRetry(index)) {
+      finish(index, caseAttempts.outcome(index));
     } else if (isReplay(index)) {
-      // Scenarios take turns, since their time may not suffice for all.
+      // Scenarios run round-robin, since the time for replays may not suffice for all.
       pending.add((int) pending.stream().takeWhile(this::isReplay).count(), index);
     } else {
-      printer.retrying(ended.asRun(), attempt);
+      printer.printRetry(ended.effectiveCase(), attempt);
       pending.addFirst(index);
     }
-    if (stopReason == null && stopsAfterFailure() && !asked.isSimulated()) {
+    if (stopReason == null && stopsAfterFailure() && !testCase.isSimulated()) {
       stopReason = FAILED_FAST;
       pool.active().forEach(started -> started.run().cutOff());
     }
@@ -343,12 +346,12 @@ final class SuiteRunner {
 
   private void finish(int index, CaseReport report) {
     reports.put(index, report);
-    printer.finished(report);
+    printer.printResult(report);
   }
 
   private CaseReport reportUnstarted(int index) {
-    if (!progress.attempts(index).isEmpty()) {
-      return progress.outcome(index);
+    if (!caseAttempts.attempts(index).isEmpty()) {
+      return caseAttempts.outcome(index);
     }
     String why = stopReason;
     if (why == null) {

@@ -31,14 +31,16 @@ import org.jspecify.annotations.Nullable;
 /** After the cases of a suite, shrinks one failed run for each finding that needs it. */
 final class SuiteShrinker {
   private final SuiteRunner.Rules rules;
-  private final CaseParser options;
+  private final CaseParser parser;
   private final Path results;
   private final SuitePrinter printer;
   private volatile @Nullable ShrinkDeadline deadline;
   private volatile boolean isStopped;
 
   /**
-   * @param index of the case
+   * A finding in one attempt of a case, waiting to be shrunk.
+   *
+   * @param index the index of the case
    */
   private record Candidate(int index, CaseReport report, int attempt, Occurrence occurrence) {
     CaseRunResult run() {
@@ -46,15 +48,15 @@ final class SuiteShrinker {
     }
   }
 
-  SuiteShrinker(SuiteRunner.Rules rules, CaseParser options, Path results, SuitePrinter printer) {
+  SuiteShrinker(SuiteRunner.Rules rules, CaseParser parser, Path results, SuitePrinter printer) {
     this.rules = rules;
-    this.options = options;
+    this.parser = parser;
     this.results = results;
     this.printer = printer;
     this.isStopped = rules.failFast();
   }
 
-  /** Returns the cases with the scenarios. */
+  /** Shrinks the findings, and returns the case reports with the resulting scenarios. */
   List<CaseReport> shrink(List<CaseReport> finished, Supplier<Duration> elapsed)
       throws BadArguments {
     List<CaseReport> cases = new ArrayList<>(finished);
@@ -74,7 +76,7 @@ final class SuiteShrinker {
         rules.matcher().add(shrunk);
       } catch (FileAccessException e) {
         // The night's verdict and report are worth more than a scenario.
-        printer.notShrunk(String.valueOf(e.getMessage()));
+        printer.warnNotShrunk(String.valueOf(e.getMessage()));
       }
       // The trigger that is known now may explain other failures.
       waiting.removeIf(this::isExplained);
@@ -82,17 +84,17 @@ final class SuiteShrinker {
     return cases;
   }
 
-  private boolean isExplained(Candidate one) {
-    return !rules.matcher().needsShrinking(one.report().testCase(), one.occurrence());
+  private boolean isExplained(Candidate candidate) {
+    return !rules.matcher().needsShrinking(candidate.report().testCase(), candidate.occurrence());
   }
 
-  /** Keeps what it has, and starts no further run. From any thread. */
+  /** Starts no further run, and keeps the results so far. Thread-safe. */
   void stop() {
     isStopped = true;
-    Optional.ofNullable(deadline).ifPresent(ShrinkDeadline::bringForward);
+    Optional.ofNullable(deadline).ifPresent(ShrinkDeadline::expireNow);
   }
 
-  /** Those that fail the suite come first; then the runs that are easiest to shrink. */
+  /** Findings that fail the suite come first; then the runs that are easiest to shrink. */
   private List<Candidate> candidates(List<CaseReport> cases) {
     List<Candidate> all = new ArrayList<>();
     for (int index = 0; index < cases.size(); index++) {
@@ -109,41 +111,46 @@ final class SuiteShrinker {
         Comparator.comparing((Candidate it) ->
                 rules.matcher().quarantineOf(it.report().testCase(), it.occurrence()).isPresent())
             .thenComparingInt(it -> it.occurrence().possibleCauses().size())
-            .thenComparing(it -> it.run().times().wall()));
+            .thenComparing(it -> it.run().times().wallTime()));
     return all;
   }
 
   private Occurrence shrink(Candidate candidate, Duration time)
       throws BadArguments, FileAccessException {
     if (time.isPositive()) {
-      printer.shrinking(candidate.occurrence().symptom(), time);
+      printer.printShrinkStart(candidate.occurrence().symptom(), time);
     }
-    SuiteCase one = candidate.report().testCase();
-    ResolvedRun run = options.parse(one);
+    SuiteCase testCase = candidate.report().testCase();
+    ResolvedRun run = parser.parse(testCase);
     ShrinkDeadline end = new ShrinkDeadline(new RealTime(), time);
     deadline = end;
     RecordedRun recorded =
-        RecordedRun.in(new RunFolder(results.resolve(candidate.run().folder().orElseThrow())));
+        RecordedRun.read(new RunFolder(results.resolve(candidate.run().folder().orElseThrow())));
     Occurrence shrunk =
         new OccurrenceShrinker(recorded, run.workload(), run.system(), end)
             .shrink(candidate.occurrence());
-    // With the trigger of another finding, it was probably that one which failed.
+    // A failure under the trigger of another finding was probably that other finding.
     return shrunk
         .withoutOtherTriggers(group -> rules.matcher().isKnownTrigger(shrunk.symptom(), group))
-        .with(shrunk.scenario().map(it -> portable(it, one, run.system().secrets())));
+        .with(shrunk.scenario().map(it -> portable(it, testCase, run.system().secrets())));
   }
 
-  /** Without absolute paths, and without the defaults of variables, which a fix may change. */
-  private static Scenario portable(Scenario scenario, SuiteCase one, Secrets secrets) {
+  /**
+   * Returns the scenario without absolute paths, and without the defaults of variables, which a fix
+   * may change.
+   */
+  private static Scenario portable(Scenario scenario, SuiteCase testCase, Secrets secrets) {
     Deployment deployment = scenario.test().deployment();
-    Map<String, String> chosen = new TreeMap<>(one.variables());
-    chosen.values().removeIf(value -> !secrets.mask(value).equals(value) || value.startsWith("/"));
+    Map<String, String> variables = new TreeMap<>(testCase.variables());
+    variables
+        .values()
+        .removeIf(value -> !secrets.mask(value).equals(value) || value.startsWith("/"));
     return scenario.with(
         scenario
             .test()
             .with(
                 deployment
                     .running(deployment.program().stream().map(FindingsFolder::relative).toList())
-                    .with(deployment.roles(), chosen)));
+                    .with(deployment.roles(), variables)));
   }
 }

@@ -14,42 +14,44 @@ import minos.text.TextFiles;
  * The text of a suite: a user's file, or one that comes with Minos.
  *
  * @param file the name in error messages
- * @param neighbours reads files that the suite includes
+ * @param includeReader reads files that the suite includes
  */
-record SuiteSource(String file, String text, SuiteParser.FileReader neighbours) {
-  private static final String ENDING = ".yaml";
+record SuiteSource(String file, String text, SuiteParser.FileReader includeReader) {
+  private static final String EXTENSION = ".yaml";
 
   /**
-   * @param named a file, or {@code smoke} for the shipped {@code smoke.yaml}
+   * Finds a suite on disk or among the bundled suites.
+   *
+   * @param fileOrName a file, or a name such as {@code smoke} for the bundled {@code smoke.yaml}
    */
-  static SuiteSource find(String named) throws BadArguments, FileAccessException {
-    Path file = Path.of(named);
+  static SuiteSource find(String fileOrName) throws BadArguments, FileAccessException {
+    Path file = Path.of(fileOrName);
     if (Files.isRegularFile(file)) {
       return onDisk(file);
     }
     Path folder = Path.of(System.getProperty("minos.suites", "workloads/suites"));
-    if (named.matches("[A-Za-z0-9_-]+")) {
-      Path shipped = folder.resolve(named + ENDING);
+    if (fileOrName.matches("[A-Za-z0-9_-]+")) {
+      Path shipped = folder.resolve(fileOrName + EXTENSION);
       if (Files.isRegularFile(shipped)) {
         return onDisk(shipped);
       }
-      Optional<String> packed = packed(named + ENDING);
-      if (packed.isPresent()) {
+      Optional<String> bundledText = bundledText(fileOrName + EXTENSION);
+      if (bundledText.isPresent()) {
         return new SuiteSource(
-            named + ENDING,
-            packed.get(),
-            other -> packed(other).orElseThrow(() -> new IOException("no such file")));
+            fileOrName + EXTENSION,
+            bundledText.get(),
+            other -> bundledText(other).orElseThrow(() -> new IOException("no such file")));
       }
     }
     throw new BadArguments(
         "no such suite: %s; name a file, or one of %s"
             .formatted(
-                named,
+                fileOrName,
                 Files.isDirectory(folder) ? folder : "those that come with Minos, such as smoke"));
   }
 
   private static SuiteSource onDisk(Path file) throws BadArguments, FileAccessException {
-    return new SuiteSource(file.toString(), text(file), SuiteSource::neighbour);
+    return new SuiteSource(file.toString(), text(file), SuiteSource::readIncluded);
   }
 
   private static String text(Path file) throws BadArguments, FileAccessException {
@@ -60,7 +62,7 @@ record SuiteSource(String file, String text, SuiteParser.FileReader neighbours) 
     }
   }
 
-  private static String neighbour(String file) throws IOException {
+  private static String readIncluded(String file) throws IOException {
     try {
       return text(Path.of(file));
     } catch (BadArguments | FileAccessException e) {
@@ -68,7 +70,7 @@ record SuiteSource(String file, String text, SuiteParser.FileReader neighbours) 
     }
   }
 
-  private static Optional<String> packed(String name) {
+  private static Optional<String> bundledText(String name) {
     String resource = "/minos/suites/" + name;
     return Optional.ofNullable(SuiteSource.class.getResource(resource))
         .map(found -> BundledText.of(SuiteSource.class, resource));

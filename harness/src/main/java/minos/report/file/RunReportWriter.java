@@ -25,7 +25,7 @@ import minos.results.RunFolder;
 
 /** Writes the reports of a run into its folder. */
 public final class RunReportWriter {
-  private static final int LINKED_MAX = 200;
+  private static final int LINKED_FILES_MAX = 200;
 
   private RunReportWriter() {}
 
@@ -35,17 +35,18 @@ public final class RunReportWriter {
    */
   public static RunReport write(FinishedRun finished) throws FileAccessException {
     RunFolder folder = finished.folder();
-    RunReport outside = RunReport.of(finished);
+    RunReport baseReport = RunReport.of(finished);
     RunReport report =
-        outside.withContext(NodeActivity.of(outside), EarlierOccurrences.of(outside));
+        baseReport.withContext(NodeActivity.of(baseReport), EarlierOccurrences.of(baseReport));
     if (report.contradiction().isPresent()) {
-      Contradiction found = report.contradiction().get();
-      folder.write(RunReport.COUNTEREXAMPLE, TerminalReport.counterexample(report, found));
-      folder.write("counterexample.jsonl", jsonLines(found, report.spans()));
-      folder.write("counterexample.svg", ContradictionChart.image(found, report.faultPeriods()));
+      Contradiction contradiction = report.contradiction().get();
+      folder.write(RunReport.COUNTEREXAMPLE, TerminalReport.counterexample(report, contradiction));
+      folder.write("counterexample.jsonl", jsonLines(contradiction, report.spans()));
+      folder.write(
+          "counterexample.svg", ContradictionChart.image(contradiction, report.faultPeriods()));
     }
     folder.write(StatisticsJson.FILE, StatisticsJson.of(report));
-    report = report.withFiles(linked(folder.path()));
+    report = report.withFiles(filesToLink(folder.path()));
     folder.write("report.html", HtmlReport.of(report));
     return report;
   }
@@ -61,15 +62,15 @@ public final class RunReportWriter {
    * Formats the operations of the contradiction as a separate history, which {@code minos check}
    * finds invalid for the same reason.
    */
-  public static String jsonLines(Contradiction found, List<OperationSpan> all) {
-    List<Operation> core = found.core().stream().map(OperationSpan::operation).toList();
-    List<Operation> object =
+  public static String jsonLines(Contradiction contradiction, List<OperationSpan> all) {
+    List<Operation> core = contradiction.core().stream().map(OperationSpan::operation).toList();
+    List<Operation> operationsOnKey =
         all.stream()
             .map(OperationSpan::operation)
-            .filter(operation -> Objects.equals(operation.key(), found.key()))
+            .filter(operation -> Objects.equals(operation.key(), contradiction.key()))
             .toList();
     List<Op> ops = new ArrayList<>();
-    for (Operation operation : MissingWrites.added(core, object)) {
+    for (Operation operation : MissingWrites.addTo(core, operationsOnKey)) {
       ops.add(operation.invocation());
       operation.completion().ifPresent(ops::add);
     }
@@ -77,12 +78,12 @@ public final class RunReportWriter {
     return ops.stream().map(op -> JsonLines.line(op) + "\n").collect(Collectors.joining());
   }
 
-  private static List<String> linked(Path folder) throws FileAccessException {
+  private static List<String> filesToLink(Path folder) throws FileAccessException {
     return FileAccessException.readOrThrow(folder, Folders::files).stream()
         .map(file -> folder.relativize(file).toString().replace('\\', '/'))
         .filter(file -> !file.startsWith(".") && !file.startsWith("data/"))
         .sorted()
-        .limit(LINKED_MAX)
+        .limit(LINKED_FILES_MAX)
         .toList();
   }
 }

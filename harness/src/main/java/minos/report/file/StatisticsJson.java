@@ -34,14 +34,15 @@ final class StatisticsJson {
         .put("info", figures.info())
         .put("nanos", figures.nanos())
         .put("rate", figures.rate());
-    put(root, run.availability().share(0, run.end()));
-    root.put("p50Nanos", figures.all().p50()).put("p99Nanos", figures.all().p99());
+    putAvailability(root, run.availability().share(0, run.end()));
+    root.put("p50Nanos", figures.overallLatency().p50())
+        .put("p99Nanos", figures.overallLatency().p99());
     ReplicationStatistics replication = run.replication();
     root.put("okShare", replication.okShare());
     replication.messages().ifPresent(number -> root.put("messages", number));
-    replication.perOperation().ifPresent(number -> root.put("messagesPerOp", number));
+    replication.messagesPerOperation().ifPresent(number -> root.put("messagesPerOp", number));
     replication
-        .stable()
+        .stableLatency()
         .ifPresent(stable ->
             root.putObject("stable")
                 .put("elements", stable.count())
@@ -61,40 +62,44 @@ final class StatisticsJson {
                 .put("maxNanos", latency.max()));
     ArrayNode faults = root.putArray("faults");
     run.faultPeriods()
-        .forEach(fault -> fault(faults.addObject(), fault, run.availability().impactOf(fault)));
+        .forEach(
+            fault -> writeFault(faults.addObject(), fault, run.availability().impactOf(fault)));
     run.contradiction()
-        .ifPresent(found -> contradiction(root.putObject(CONTRADICTION), found, run));
-    return JsonTrees.text(root);
+        .ifPresent(found -> writeContradiction(root.putObject(CONTRADICTION), found, run));
+    return JsonTrees.prettyPrint(root);
   }
 
-  private static void fault(ObjectNode node, FaultPeriod fault, FaultImpact recovery) {
+  private static void writeFault(ObjectNode node, FaultPeriod fault, FaultImpact impact) {
     node.put("fault", fault.kind())
         .put("fromNanos", fault.from())
         .put("toNanos", fault.to())
         .put("proven", fault.proof().proven())
-        .put("okDuring", recovery.okDuring());
-    put(node, recovery.availability());
-    recovery
+        .put("okDuring", impact.okDuring());
+    putAvailability(node, impact.availability());
+    impact
         .nanosToFirstOk()
         .ifPresentOrElse(
             nanos -> node.put("recoveryNanos", nanos), () -> node.putNull("recoveryNanos"));
   }
 
-  private static void contradiction(ObjectNode node, Contradiction found, RunReport run) {
+  private static void writeContradiction(ObjectNode node, Contradiction found, RunReport run) {
     node.put("rule", found.rule());
     node.set("key", JsonTrees.tree(found.key()));
     node.put("seenNanos", found.seenNanos());
-    node.put(SENTENCE, run.timed(found.keyedSentence()));
+    node.put(SENTENCE, run.formatWithTimes(found.keyedSentence()));
   }
 
-  /** Reads the sentence about the contradiction; empty without one, and before version 0.4.0. */
-  static Optional<String> sentence(RunFolder folder) throws FileAccessException {
+  /**
+   * Reads the sentence that describes the contradiction; empty if there is none, or if the file
+   * predates version 0.4.0.
+   */
+  static Optional<String> readSentence(RunFolder folder) throws FileAccessException {
     return folder
         .readJson(StoredJsonFormat.FIGURES, root -> root.path(CONTRADICTION).path(SENTENCE))
         .map(JsonNode::textValue);
   }
 
-  private static void put(ObjectNode node, OptionalDouble availability) {
+  private static void putAvailability(ObjectNode node, OptionalDouble availability) {
     availability.ifPresentOrElse(
         share -> node.put("availability", share), () -> node.putNull("availability"));
   }

@@ -33,16 +33,17 @@ import minos.trace.TraceWindow;
 
 /** Writes the trace of a run into its folder: {@code trace.html} and {@code trace.ndjson}. */
 public final class TraceWriter {
-  public static final String PAGE = "trace.html";
-  public static final String LINES = "trace.ndjson";
+  public static final String HTML_FILE = "trace.html";
+  public static final String NDJSON_FILE = "trace.ndjson";
 
   private static final int REASONS_MAX = 2;
-  private static final int MOMENTS_MAX = 20;
+  private static final int KEY_TIMES_MAX = 20;
 
   private TraceWriter() {}
 
   /** Reads the trace of a run from its files; includes messages only if Minos transported them. */
-  public static RunTrace recorded(RecordedRun run, TraceWindow window) throws FileAccessException {
+  public static RunTrace readRecorded(RecordedRun run, TraceWindow window)
+      throws FileAccessException {
     RunFolder folder = run.folder();
     List<String> nodes = run.info().test().nodeNames();
     List<Traced> events = new ArrayList<>(logs(run).events(line -> true, window::keeps));
@@ -54,7 +55,7 @@ public final class TraceWriter {
       try (Stream<String> lines = Files.lines(log)) {
         RunTrace messages =
             MessageLogReader.of(
-                nodes, run.history(), run.info().loadBegan(), lines.iterator(), window);
+                nodes, run.history(), run.info().loadStartTime(), lines.iterator(), window);
         events.addAll(messages.events());
         nodes = messages.nodes();
       } catch (IOException e) {
@@ -70,19 +71,21 @@ public final class TraceWriter {
   public static RunTrace trace(
       RecordedRun run, List<String> nodes, TraceWindow window, List<Traced> events)
       throws FileAccessException {
-    return new RunTrace(nodes, window.cut(run.history()), FaultsJson.records(run.folder()), events);
+    return new RunTrace(
+        nodes, window.cut(run.history()), FaultsJson.readRecords(run.folder()), events);
   }
 
   /**
-   * The part of a run that its trace has; around its contradiction, unless the user chose an end.
+   * Selects the part of a run to trace: the time around the contradiction, unless the user chose an
+   * end.
    */
   public static TraceWindow window(RecordedRun run, long from, OptionalLong to)
       throws FileAccessException {
-    List<Long> moments =
-        core(run.folder()).stream()
+    List<Long> keyTimes =
+        readCounterexample(run.folder()).stream()
             .flatMap(span -> Stream.of(span.from(), span.lastKnownTime()))
             .toList();
-    return TraceWindow.of(run.history().ops(), from, to, moments);
+    return TraceWindow.of(run.history().ops(), from, to, keyTimes);
   }
 
   /**
@@ -95,7 +98,7 @@ public final class TraceWriter {
   public static int write(RecordedRun run, RunTrace trace, long from, long to)
       throws FileAccessException {
     RunFolder folder = run.folder();
-    Path lines = folder.path().resolve(LINES);
+    Path lines = folder.path().resolve(NDJSON_FILE);
     try (Writer out = Files.newBufferedWriter(lines)) {
       for (Iterator<String> each = TraceJsonLines.of(trace).iterator(); each.hasNext(); ) {
         out.append(each.next()).append('\n');
@@ -103,14 +106,14 @@ public final class TraceWriter {
     } catch (IOException e) {
       throw FileAccessException.writing(lines, e);
     }
-    List<OperationSpan> core = core(folder);
-    Set<Long> refused = new HashSet<>(VerdictJson.refused(folder));
+    List<OperationSpan> core = readCounterexample(folder);
+    Set<Long> refused = new HashSet<>(VerdictJson.rejectedOpIndices(folder));
     refused.retainAll(core.stream().map(OperationSpan::index).toList()); // not of other objects
     TraceFocus focus = new TraceFocus(reasons(folder), core, refused, from, to);
     List<NodeLogs.Line> all = logs(run).between(from, to);
-    List<NodeLogs.Line> shown = NodeActivity.nearest(all, moments(trace, focus));
+    List<NodeLogs.Line> shown = NodeActivity.nearestLines(all, keyTimes(trace, focus));
     folder.write(
-        PAGE,
+        HTML_FILE,
         TracePage.of(
             run.info().test().name() + ": trace", trace, focus, shown, all.size() - shown.size()));
     return all.size() - shown.size();
@@ -120,31 +123,36 @@ public final class TraceWriter {
     return NodeLogs.of(run.folder(), run.info(), run.history());
   }
 
-  /** The sentence about the contradiction; without one, the first reasons for the verdict. */
+  /**
+   * The sentence that describes the contradiction or, if there is none, the first reasons for the
+   * verdict.
+   */
   private static List<String> reasons(RunFolder folder) throws FileAccessException {
-    Optional<String> sentence = StatisticsJson.sentence(folder);
+    Optional<String> sentence = StatisticsJson.readSentence(folder);
     return sentence.isPresent()
         ? List.of(sentence.get())
         : VerdictJson.reasons(folder).stream().limit(REASONS_MAX).toList();
   }
 
   /**
-   * The moments whose log lines matter: the contradiction and the faults shortly before it; without
-   * one, the start and the next faults.
+   * The times whose log lines matter: the contradiction and the faults shortly before it. Without a
+   * contradiction, the start of the shown part and the next faults.
    */
-  private static List<Long> moments(RunTrace trace, TraceFocus focus) {
+  private static List<Long> keyTimes(RunTrace trace, TraceFocus focus) {
     long last =
-        Math.clamp(focus.core().isEmpty() ? focus.to() : focus.moment(), focus.from(), focus.to());
-    List<Long> moments = NodeActivity.moments(trace.faults(), focus.core(), focus.from(), last);
+        Math.clamp(
+            focus.core().isEmpty() ? focus.to() : focus.focusNanos(), focus.from(), focus.to());
+    List<Long> keyTimes = NodeActivity.keyTimes(trace.faults(), focus.core(), focus.from(), last);
     return focus.core().isEmpty()
-        ? Stream.concat(Stream.of(focus.from()), moments.stream().filter(it -> it < last).sorted())
-            .limit(MOMENTS_MAX)
+        ? Stream.concat(Stream.of(focus.from()), keyTimes.stream().filter(it -> it < last).sorted())
+            .limit(KEY_TIMES_MAX)
             .toList()
-        : moments.stream().sorted(Comparator.reverseOrder()).limit(MOMENTS_MAX).toList();
+        : keyTimes.stream().sorted(Comparator.reverseOrder()).limit(KEY_TIMES_MAX).toList();
   }
 
   /** The operations of the counterexample in the run's folder. */
-  private static List<OperationSpan> core(RunFolder folder) throws FileAccessException {
+  private static List<OperationSpan> readCounterexample(RunFolder folder)
+      throws FileAccessException {
     Path file = folder.path().resolve("counterexample.jsonl");
     return Files.exists(file) ? OperationSpan.of(RunFolder.readHistory(file)) : List.of();
   }

@@ -11,7 +11,7 @@ import minos.report.run.Timeline;
 /** Shows the charts of a timeline. */
 final class ChartSections {
   /** A button: its action in the page's script, its label and its key. */
-  private record Button(String action, String face, String key) {}
+  private record Button(String action, String label, String key) {}
 
   private static final List<Button> BUTTONS =
       List.of(
@@ -49,16 +49,17 @@ final class ChartSections {
   /** Shows one object in detail, with buttons to zoom and scroll. */
   static void zoom(MarkupWriter markup, Timeline timeline) {
     markup.leaf(
-        "h2", "Operations in real time" + HtmlReport.ofKey(ZoomWindow.of(timeline).key(timeline)));
+        "h2",
+        "Operations in real time" + HtmlReport.keySuffix(ZoomWindow.of(timeline).key(timeline)));
     if (timeline.spans().isEmpty()) {
       markup.leaf("p", "No operations to draw.");
       return;
     }
     markup.open("div", "id", "tools", "hidden", "hidden");
     for (Button button : BUTTONS) {
-      String words = button.action() + " (key " + button.key() + ")";
+      String tooltip = button.action() + " (key " + button.key() + ")";
       markup.leaf(
-          "button", button.face(), "type", "button", "data-do", button.action(), "title", words);
+          "button", button.label(), "type", "button", "data-do", button.action(), "title", tooltip);
     }
     markup.leaf("span", "", "id", "range", "class", "note").close();
     new ZoomChart(timeline, markup).draw();

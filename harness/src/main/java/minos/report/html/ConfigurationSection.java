@@ -15,7 +15,7 @@ final class ConfigurationSection {
 
   static void write(MarkupWriter markup, RunReport run) {
     markup.leaf("h2", "Configuration");
-    HtmlReport.rows(markup, settings(run));
+    HtmlReport.writeKeyValueTable(markup, settings(run));
     markup.leaf("h2", "Files of this run");
     markup.open("ul");
     for (String file : run.surroundings().files()) {
@@ -32,11 +32,11 @@ final class ConfigurationSection {
     settings.put("in", test.deployment().world().label());
     settings.put("nodes", Integer.toString(test.deployment().nodes()));
     if (test.roles().areNamed()) {
-      settings.put("roles", test.roles().inWords());
+      settings.put("roles", test.roles().describe());
     }
     test.deployment().variables().forEach((name, value) -> settings.put("var " + name, value));
-    settings.put("faults", listed(test.faults().names()));
-    settings.put("flaws", listed(test.deployment().flaws()));
+    settings.put("faults", joinOrNone(test.faults().names()));
+    settings.put("flaws", joinOrNone(test.deployment().flaws()));
     settings.put("time", Durations.label(test.time()));
     settings.put("concurrency", Integer.toString(test.clients().concurrency()));
     settings.put(
@@ -53,7 +53,7 @@ final class ConfigurationSection {
     return settings;
   }
 
-  private static String listed(List<String> names) {
+  private static String joinOrNone(List<String> names) {
     return names.isEmpty() ? "none" : String.join(", ", names);
   }
 }

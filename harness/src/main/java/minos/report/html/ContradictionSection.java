@@ -22,53 +22,62 @@ final class ContradictionSection {
   private ContradictionSection() {}
 
   /**
-   * @param file with the whole contradiction, beside the page; empty if there is none
+   * Writes the section.
+   *
+   * @param file the file beside the page that contains the whole contradiction; empty if there is
+   *     none
    */
   static void write(
-      MarkupWriter markup, Timeline timeline, Contradiction found, Optional<String> file) {
-    markup.leaf("h2", "The smallest contradiction" + HtmlReport.ofKey(found.key()));
-    SequencedMap<Long, String> order = found.details().order().get();
-    table(markup, found, order, file);
-    faults(markup, timeline, found);
+      MarkupWriter markup, Timeline timeline, Contradiction contradiction, Optional<String> file) {
+    markup.leaf("h2", "The smallest contradiction" + HtmlReport.keySuffix(contradiction.key()));
+    SequencedMap<Long, String> order = contradiction.details().order().get();
+    table(markup, contradiction, order, file);
+    faults(markup, timeline, contradiction);
     new ContradictionChart(
-            timeline.spansOf(found.key()),
-            found.excerpt(ROWS_MAX).stream().map(OperationSpan::index).collect(Collectors.toSet()),
+            timeline.spansOf(contradiction.key()),
+            contradiction.excerpt(ROWS_MAX).stream()
+                .map(OperationSpan::index)
+                .collect(Collectors.toSet()),
             order,
-            found.refused(),
+            contradiction.refusedIndex(),
             timeline.faultPeriods())
         .draw(markup);
     markup.leaf("h3", "Why no order is legal").open("ul");
-    Reasons.in(found.details().explanation().get())
-        .forEach(sentence -> markup.leaf("li", timeline.timed(sentence)));
+    Reasons.unwrap(contradiction.details().explanation().get())
+        .forEach(sentence -> markup.leaf("li", timeline.formatWithTimes(sentence)));
     markup.close();
-    exchanges(markup, found);
+    writeExchanges(markup, contradiction);
     file.ifPresent(name -> markup.open("p").leaf("a", name, "href", "./" + name).close());
   }
 
-  private static void exchanges(MarkupWriter markup, Contradiction found) {
+  private static void writeExchanges(MarkupWriter markup, Contradiction contradiction) {
     List<OperationSpan> recorded =
-        found.excerpt(ROWS_MAX).stream().filter(span -> !span.exchange().isEmpty()).toList();
+        contradiction.excerpt(ROWS_MAX).stream()
+            .filter(span -> !span.exchange().isEmpty())
+            .toList();
     if (!recorded.isEmpty()) {
       markup.leaf("h3", "Requests and answers");
     }
     for (OperationSpan span : recorded) {
       Html.note(
-          markup, span.heading() + (span.index() == found.refused() ? " ← fits no order" : ""));
+          markup,
+          span.heading()
+              + (span.index() == contradiction.refusedIndex() ? " ← fits no order" : ""));
       markup.leaf("pre", String.join("\n", span.exchange()), "class", "log", "tabindex", 0);
     }
   }
 
-  private static void faults(MarkupWriter markup, Timeline timeline, Contradiction found) {
+  private static void faults(MarkupWriter markup, Timeline timeline, Contradiction contradiction) {
     if (timeline.faultPeriods().isEmpty() || Story.of(timeline, ROWS_MAX).hasSeveralFaults()) {
       return;
     }
-    String around = timeline.faultsAround(found);
-    markup.leaf("p", Character.toUpperCase(around.charAt(0)) + around.substring(1));
+    String nearbyFaults = timeline.faultsAround(contradiction);
+    markup.leaf("p", Character.toUpperCase(nearbyFaults.charAt(0)) + nearbyFaults.substring(1));
   }
 
   private static void table(
       MarkupWriter markup,
-      Contradiction found,
+      Contradiction contradiction,
       SequencedMap<Long, String> order,
       Optional<String> file) {
     markup.open("div", "class", "scroll").open("table", "class", "core");
@@ -76,12 +85,12 @@ final class ContradictionSection {
         List.of("order", "from", "to", "process", "node", "operation", "result", "state after");
     Html.headings(
         markup, (order.isEmpty() ? headings.subList(1, headings.size() - 1) : headings).stream());
-    found.excerpt(ROWS_MAX).forEach(span -> row(markup, found, span, order));
+    contradiction.excerpt(ROWS_MAX).forEach(span -> row(markup, contradiction, span, order));
     markup.close().close();
-    if (found.core().size() > ROWS_MAX) {
+    if (contradiction.core().size() > ROWS_MAX) {
       Html.note(
           markup,
-          found.core().size()
+          contradiction.core().size()
               - ROWS_MAX
               + " more operations come before and after these"
               + file.map(name -> ", see " + name).orElse(""));
@@ -90,10 +99,10 @@ final class ContradictionSection {
 
   private static void row(
       MarkupWriter markup,
-      Contradiction found,
+      Contradiction contradiction,
       OperationSpan span,
       SequencedMap<Long, String> order) {
-    boolean refused = found.refused() == span.index();
+    boolean refused = contradiction.refusedIndex() == span.index();
     int step = List.copyOf(order.keySet()).indexOf(span.index()) + 1;
     markup.open("tr", "class", refused ? "refused" : "agreed");
     if (!order.isEmpty()) {

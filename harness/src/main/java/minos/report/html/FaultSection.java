@@ -47,7 +47,7 @@ final class FaultSection {
             + " over the whole run.");
   }
 
-  private static void row(MarkupWriter markup, FaultPeriod fault, FaultImpact recovery) {
+  private static void row(MarkupWriter markup, FaultPeriod fault, FaultImpact impact) {
     markup.open("tr");
     markup.leaf("td", seconds(fault.from()), "class", "number");
     markup.leaf("td", seconds(fault.to()), "class", "number");
@@ -56,9 +56,9 @@ final class FaultSection {
     markup.leaf("td", fault.proof().healed() ? "yes" : "NO");
     markup.leaf("td", fault.effective() ? "yes" : "NO");
     markup.leaf("td", fault.observed() ? "yes" : "NO");
-    markup.leaf("td", recovery.okDuring(), "class", "number");
-    markup.leaf("td", FaultImpact.percent(recovery.availability()), "class", "number");
-    markup.leaf("td", recovery.recovery(), "class", "number");
+    markup.leaf("td", impact.okDuring(), "class", "number");
+    markup.leaf("td", FaultImpact.percent(impact.availability()), "class", "number");
+    markup.leaf("td", impact.recovery(), "class", "number");
     markup.open("td");
     if (fault.effective() && fault.observed() && fault.proof().healed()) {
       markup.open("details");
@@ -69,9 +69,9 @@ final class FaultSection {
     fault.proof().lines().stream()
         .limit(EVIDENCE_LINES_MAX)
         .forEach(line -> markup.leaf("div", line, "class", "note"));
-    int more = fault.proof().lines().size() - EVIDENCE_LINES_MAX;
-    if (more > 0) {
-      markup.leaf("div", more + " more in faults.json", "class", "note");
+    int omittedLines = fault.proof().lines().size() - EVIDENCE_LINES_MAX;
+    if (omittedLines > 0) {
+      markup.leaf("div", omittedLines + " more in faults.json", "class", "note");
     }
     markup.close().close().close();
   }

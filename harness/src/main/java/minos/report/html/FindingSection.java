@@ -5,7 +5,7 @@ import minos.report.html.chart.Html;
 import minos.report.html.markup.MarkupWriter;
 import minos.report.run.RunReport;
 
-/** Shows each crash, report in a log, or hang, with what the servers have printed. */
+/** Shows each crash, logged error report or hang, with the servers' output. */
 final class FindingSection {
   private FindingSection() {}
 

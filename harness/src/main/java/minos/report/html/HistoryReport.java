@@ -20,35 +20,38 @@ import minos.report.terminal.CheckReportText.Summary;
 import minos.report.terminal.VerdictLine;
 
 /**
- * What a page shows of a recorded history.
+ * The content of the HTML page for a recorded history.
  *
- * @param reasons for the verdict, in whole sentences
- * @param notes on what the page does not show as it was recorded
+ * @param reasons the reasons for the verdict, in whole sentences
+ * @param notes notes on where the page departs from the recorded history
  */
 public record HistoryReport(
     Summary summary, List<String> reasons, List<String> notes, Timeline timeline) {
-  /** A page with more would take minutes to draw, and nobody could read it. */
-  private static final int DRAWN_MAX = 500_000;
+  /** A page with more operations would take minutes to draw, and nobody could read it. */
+  private static final int DRAWN_OPERATIONS_MAX = 500_000;
 
   public static HistoryReport of(Summary summary, Columns history) {
-    return of(summary, history, DRAWN_MAX);
+    return of(summary, history, DRAWN_OPERATIONS_MAX);
   }
 
   /**
-   * @param drawnMax the most operations that the charts show
+   * Creates the report.
+   *
+   * @param drawnMax the maximum number of operations in the charts
    */
   static HistoryReport of(Summary summary, Columns history, int drawnMax) {
-    RecordedTimes times = RecordedTimes.drawn(history);
-    Optional<Contradiction> found = Contradiction.of(summary.verdict()).map(times::of);
-    int first = found.isPresent() ? firstDrawn(history, found.get(), drawnMax) : 0;
+    RecordedTimes times = RecordedTimes.forCharts(history);
+    Optional<Contradiction> contradiction = Contradiction.of(summary.verdict()).map(times::of);
+    int first = contradiction.isPresent() ? firstDrawn(history, contradiction.get(), drawnMax) : 0;
     int end = Math.min(history.size(), first + drawnMax);
     List<OperationSpan> spans =
         IntStream.range(first, end)
             .mapToObj(operation -> times.of(OperationSpan.of(history.operation(operation))))
             .toList();
-    Timeline timeline = new Timeline(spans, found, List.of(), List.of(), 0, OptionalLong.empty());
+    Timeline timeline =
+        new Timeline(spans, contradiction, List.of(), List.of(), 0, OptionalLong.empty());
     List<String> reasons =
-        CheckReportText.reasons(summary.verdict(), Optional.of(history), timeline::timed);
+        CheckReportText.reasons(summary.verdict(), Optional.of(history), timeline::formatWithTimes);
     return new HistoryReport(summary, reasons, notes(history, first, end), timeline);
   }
 
@@ -60,21 +63,22 @@ public record HistoryReport(
     markup.open("header", "class", "verdict " + validity.name().toLowerCase(Locale.ROOT));
     markup.open("h1").leaf("span", verdict, "class", "word").text(" · " + summary.name()).close();
     reasons.forEach(reason -> markup.leaf("p", reason));
-    markup.leaf("p", summary.circumstances(), "class", "quiet");
+    markup.leaf("p", summary.checkDetails(), "class", "quiet");
     notes.forEach(note -> markup.leaf("p", note, "class", "quiet"));
     markup.close();
 
     timeline
         .contradiction()
-        .ifPresent(found -> ContradictionSection.write(markup, timeline, found, Optional.empty()));
+        .ifPresent(contradiction ->
+            ContradictionSection.write(markup, timeline, contradiction, Optional.empty()));
     ChartSections.zoom(markup, timeline);
     ChartSections.overview(markup, timeline);
     return markup.script(PageScript.REPORT.text()).close().close().document();
   }
 
   /** Puts the contradiction in the middle if the page cannot hold the whole history. */
-  private static int firstDrawn(Columns history, Contradiction found, int drawnMax) {
-    long index = found.core().getFirst().index();
+  private static int firstDrawn(Columns history, Contradiction contradiction, int drawnMax) {
+    long index = contradiction.core().getFirst().index();
     int operation = 0;
     while (history.operation(operation).invocation().index() != index) {
       operation++;

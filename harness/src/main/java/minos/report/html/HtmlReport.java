@@ -42,7 +42,7 @@ public final class HtmlReport {
     FaultSection.write(markup, run);
     clocks(markup, run);
     LogSection.write(markup, run);
-    figures(markup, run);
+    writeLatencies(markup, run);
     replication(markup, run);
     ConfigurationSection.write(markup, run);
     return markup.script(PageScript.REPORT.text()).close().close().document();
@@ -64,7 +64,7 @@ public final class HtmlReport {
             + " faults.");
   }
 
-  private static void figures(MarkupWriter markup, RunReport run) {
+  private static void writeLatencies(MarkupWriter markup, RunReport run) {
     markup.leaf("h2", "Latency of successful operations");
     markup.open("table");
     Html.headings(markup, Stream.of("operation", "ok", "p50", "p99", "max"));
@@ -83,16 +83,16 @@ public final class HtmlReport {
   private static void replication(MarkupWriter markup, RunReport run) {
     if (!run.replication().lines().isEmpty()) {
       markup.leaf("h2", "Replication");
-      rows(markup, run.replication().lines());
+      writeKeyValueTable(markup, run.replication().lines());
     }
   }
 
-  static String ofKey(@Nullable Object key) {
+  static String keySuffix(@Nullable Object key) {
     return key == null ? "" : " · key " + key;
   }
 
   /** Writes a table of names and values. */
-  static void rows(MarkupWriter markup, Map<String, String> values) {
+  static void writeKeyValueTable(MarkupWriter markup, Map<String, String> values) {
     markup.open("table", "class", "pairs");
     values.forEach((name, value) -> markup.open("tr").leaf("td", name).leaf("td", value).close());
     markup.close();

@@ -13,11 +13,12 @@ final class LogSection {
   private LogSection() {}
 
   static void write(MarkupWriter markup, RunReport run) {
-    NodeActivity inside = run.surroundings().nodeActivity();
-    if (inside.log().isEmpty()) {
+    NodeActivity activity = run.surroundings().nodeActivity();
+    if (activity.log().isEmpty()) {
       return;
     }
-    long moment = run.contradiction().map(found -> found.seenNanos()).orElse(Long.MAX_VALUE);
+    long contradictionNanos =
+        run.contradiction().map(found -> found.seenNanos()).orElse(Long.MAX_VALUE);
     markup.leaf(
         "h2", "Node logs" + (run.contradiction().isPresent() ? " around the contradiction" : ""));
     markup.open("p");
@@ -40,11 +41,11 @@ final class LogSection {
         .close();
     markup.open("div", "class", "log", "tabindex", 0).open("table", "id", "log");
     boolean marked = false;
-    for (NodeLogs.Line line : inside.log()) {
-      if (!marked && line.nanos() > moment) {
+    for (NodeLogs.Line line : activity.log()) {
+      if (!marked && line.nanos() > contradictionNanos) {
         marked = true;
         markup.open("tr", "class", "moment");
-        markup.leaf("td", seconds(moment), "class", "number");
+        markup.leaf("td", seconds(contradictionNanos), "class", "number");
         markup.leaf("td", "end of the contradiction", "colspan", 2).close();
       }
       markup.open("tr", "data-t", line.nanos() / 1_000);
@@ -56,9 +57,9 @@ final class LogSection {
         markup,
         "%,d lines%s, with the nodes' own timestamps; the complete logs are in nodes/."
             .formatted(
-                inside.log().size(),
-                inside.omittedLines() == 0
+                activity.log().size(),
+                activity.omittedLines() == 0
                     ? ""
-                    : " of %,d".formatted(inside.log().size() + inside.omittedLines())));
+                    : " of %,d".formatted(activity.log().size() + activity.omittedLines())));
   }
 }

@@ -37,11 +37,12 @@ final class StorySection {
       markup.leaf("td", seconds(event.nanos()), "class", "number");
       markup.leaf(
           "td",
-          event.what() + (event.kind() == Story.Kind.REFUSED_OPERATION ? "  ← fits no order" : ""));
+          event.description()
+              + (event.kind() == Story.Kind.REFUSED_OPERATION ? "  ← fits no order" : ""));
       for (int column = 0; column < story.nodes().size(); column++) {
         String state = event.states().get(column);
         markup.open("td", "class", state.replace(",", "")).leaf("b", state);
-        lines(
+        writeLogLines(
             markup,
             run,
             story.nodes().get(column),
@@ -55,11 +56,12 @@ final class StorySection {
     Html.note(
         markup,
         "Below each state, the first lines that the node logged until the next event"
-            + story.cut().map("; "::concat).orElse("")
+            + story.omissionNote().map("; "::concat).orElse("")
             + ".");
   }
 
-  private static void lines(MarkupWriter markup, RunReport run, String node, long from, long to) {
+  private static void writeLogLines(
+      MarkupWriter markup, RunReport run, String node, long from, long to) {
     List<String> lines =
         run.surroundings().nodeActivity().log().stream()
             .filter(line -> line.node().equals(node) && line.nanos() >= from && line.nanos() < to)

@@ -25,19 +25,19 @@ import minos.time.Durations;
 
 /** Shows the verdict, its reasons and commands for the next steps. */
 final class VerdictSection {
-  private static final int SHOWN_MAX = 8;
+  private static final int LINKED_RUNS_MAX = 8;
 
   private VerdictSection() {}
 
   static void write(MarkupWriter markup, RunReport run) {
     Validity validity = run.outcome().validity();
-    String look = validity.name().toLowerCase(Locale.ROOT);
-    markup.open("header", "class", "verdict " + look).open("h1");
+    String cssClass = validity.name().toLowerCase(Locale.ROOT);
+    markup.open("header", "class", "verdict " + cssClass).open("h1");
     markup.leaf("span", VerdictLine.verdict(run), "class", "word");
     markup.text(VerdictLine.details(run)).close();
-    run.proof().forEach(reason -> markup.leaf("p", reason));
+    run.mainReasons().forEach(reason -> markup.leaf("p", reason));
     run.info().knownBug().ifPresent(bug -> knownBug(markup, bug));
-    run.info().shrunk().ifPresent(how -> markup.leaf("p", how));
+    run.info().shrunk().ifPresent(shrinkNote -> markup.leaf("p", shrinkNote));
     run.contradiction()
         .ifPresent(found -> anomaly(markup, found.rule(), run.surroundings().earlierOccurrences()));
     if (!run.doubts().isEmpty()) {
@@ -51,17 +51,17 @@ final class VerdictSection {
     if (!tested.isEmpty()) {
       markup.leaf("p", "Tested: " + String.join(". ", tested));
     }
-    List<String> limits = CoverageText.notTested(run);
-    if (!limits.isEmpty()) {
+    List<String> notTested = CoverageText.notTested(run);
+    if (!notTested.isEmpty()) {
       markup.leaf("p", "Not tested:").open("ul");
-      limits.forEach(limit -> markup.leaf("li", limit));
+      notTested.forEach(limit -> markup.leaf("li", limit));
       markup.close();
     }
     markup.leaf(
         "p",
         "started %s, %s in %s, checked in %s (checker: %s%s)"
             .formatted(
-                moment(run.info().started()),
+                formatTime(run.info().started()),
                 Durations.label(run.test().time()),
                 run.test().deployment().world().label(),
                 Durations.readable(run.finished().checkNanos()),
@@ -97,22 +97,23 @@ final class VerdictSection {
   }
 
   /** Names the anomaly and links to earlier runs that had it. */
-  private static void anomaly(MarkupWriter markup, String rule, EarlierOccurrences elsewhere) {
-    List<RunSummary> same = elsewhere.matching();
-    if (same.isEmpty()) {
-      String others =
-          switch (elsewhere.examined()) {
+  private static void anomaly(MarkupWriter markup, String rule, EarlierOccurrences occurrences) {
+    List<RunSummary> matchingRuns = occurrences.matching();
+    if (matchingRuns.isEmpty()) {
+      String notFoundNote =
+          switch (occurrences.examined()) {
             case 0 -> "";
             case 1 -> " Not found in the one earlier run of this test.";
-            default -> " Not found in the " + elsewhere.examined() + " earlier runs of this test.";
+            default ->
+                " Not found in the " + occurrences.examined() + " earlier runs of this test.";
           };
-      markup.leaf("p", "Anomaly: " + rule + "." + others);
+      markup.leaf("p", "Anomaly: " + rule + "." + notFoundNote);
       return;
     }
-    markup.open("p").text("Anomaly: " + rule + ", also found in " + same.size() + " of ");
-    markup.text(elsewhere.examined() + " earlier runs of this test, first ");
-    markup.text(moment(Instant.parse(same.getLast().started())) + ": ");
-    for (RunSummary run : same.subList(0, Math.min(same.size(), SHOWN_MAX))) {
+    markup.open("p").text("Anomaly: " + rule + ", also found in " + matchingRuns.size() + " of ");
+    markup.text(occurrences.examined() + " earlier runs of this test, first ");
+    markup.text(formatTime(Instant.parse(matchingRuns.getLast().started())) + ": ");
+    for (RunSummary run : matchingRuns.subList(0, Math.min(matchingRuns.size(), LINKED_RUNS_MAX))) {
       markup
           .leaf("a", "seed " + run.tested().seed(), "href", "../" + run.path() + "/report.html")
           .text(" ");
@@ -121,17 +122,17 @@ final class VerdictSection {
   }
 
   /** Formats a time: {@code 2026-12-18 15:16:27 UTC}. */
-  private static String moment(Instant time) {
+  private static String formatTime(Instant time) {
     return time.truncatedTo(ChronoUnit.SECONDS).toString().replace('T', ' ').replace("Z", " UTC");
   }
 
-  /** The commands for the next steps, by what they do. */
+  /** The commands for the next steps, keyed by purpose. */
   private static Map<String, String> commands(RunReport run) {
     Map<String, String> commands = new LinkedHashMap<>();
     // The other commands hold paths as typed, relative to where Minos was started.
-    String started = ShellText.word(Path.of("").toAbsolutePath().toString());
-    String folder = ShellText.word(run.folder());
-    commands.put("start in", "cd " + started);
+    String workingFolder = ShellText.quote(Path.of("").toAbsolutePath().toString());
+    String folder = ShellText.quote(run.folder());
+    commands.put("start in", "cd " + workingFolder);
     commands.put("repeat", run.info().repeatCommand(run.folder()));
     commands.put("check again", MinosCommandName.get() + " check " + folder);
 

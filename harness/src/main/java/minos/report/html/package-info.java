@@ -1,6 +1,7 @@
 /**
- * {@code report.html}, the page of a checked history, and their sections: one file each, offline,
- * readable without JavaScript. Read {@link minos.report.html.HtmlReport} first.
+ * Writes {@code report.html}, the page for a checked history, and their sections. Each page is a
+ * single file that works offline and is readable without JavaScript. Read {@link
+ * minos.report.html.HtmlReport} first.
  */
 @NullMarked
 package minos.report.html;

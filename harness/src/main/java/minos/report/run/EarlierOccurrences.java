@@ -23,7 +23,7 @@ public record EarlierOccurrences(int examined, List<RunSummary> matching) {
     }
     String rule = run.contradiction().get().rule();
     String flaws = String.join(",", run.test().deployment().flaws());
-    List<RunSummary> earlier = RunIndex.before(run.finished().folder(), RUNS_MAX);
+    List<RunSummary> earlier = RunIndex.runsBefore(run.finished().folder(), RUNS_MAX);
     return new EarlierOccurrences(
         earlier.size(),
         earlier.stream()

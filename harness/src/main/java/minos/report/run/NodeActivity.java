@@ -28,11 +28,13 @@ import minos.trace.TracedNodeEvent;
 public record NodeActivity(List<NodeStates> nodes, List<NodeLogs.Line> log, int omittedLines) {
   static final NodeActivity NONE = new NodeActivity(List.of(), List.of(), 0);
 
-  private static final long AROUND_NANOS = 2_000_000_000L;
-  private static final long BEFORE_MAX_NANOS = 30_000_000_000L;
+  private static final long MARGIN_NANOS = 2_000_000_000L;
+  private static final long LOOKBACK_MAX_NANOS = 30_000_000_000L;
   private static final int LINES_MAX = 400;
 
   /**
+   * Reads the node states and the relevant log lines of a run.
+   *
    * @param run the report so far
    */
   public static NodeActivity of(RunReport run) throws FileAccessException {
@@ -50,28 +52,32 @@ public record NodeActivity(List<NodeStates> nodes, List<NodeLogs.Line> log, int 
       return new NodeActivity(nodes, List.of(), 0);
     }
     OptionalLong failure = StoreFailureTrace.startNanos(run);
-    long seen = run.contradiction().map(Contradiction::seenNanos).orElse(run.end());
+    long seenNanos = run.contradiction().map(Contradiction::seenNanos).orElse(run.end());
     long from = run.contradiction().map(Story::start).orElse(run.end());
     NodeLogs logs = NodeLogs.of(finished.folder(), finished.info(), finished.history());
     List<NodeLogs.Line> lines =
         failure.isPresent()
-            ? logs.between(failure.getAsLong() - AROUND_NANOS, run.end() + AROUND_NANOS)
+            ? logs.between(failure.getAsLong() - MARGIN_NANOS, run.end() + MARGIN_NANOS)
             : logs.between(
-                Math.max(from - AROUND_NANOS, seen - BEFORE_MAX_NANOS), seen + AROUND_NANOS);
-    List<Long> moments =
+                Math.max(from - MARGIN_NANOS, seenNanos - LOOKBACK_MAX_NANOS),
+                seenNanos + MARGIN_NANOS);
+    List<Long> keyTimes =
         failure.isPresent()
             ? List.of(failure.getAsLong())
-            : moments(
+            : keyTimes(
                 finished.faults(),
                 run.contradiction().map(Contradiction::core).orElse(List.of()),
                 from,
-                seen);
-    List<NodeLogs.Line> shown = nearest(lines, moments);
+                seenNanos);
+    List<NodeLogs.Line> shown = nearestLines(lines, keyTimes);
     return new NodeActivity(nodes, shown, lines.size() - shown.size());
   }
 
-  /** The end of a period, and within it those of operations, and where faults began and ended. */
-  public static List<Long> moments(
+  /**
+   * Returns the key times of a period: its end, the ends of the given operations, and the starts
+   * and ends of faults.
+   */
+  public static List<Long> keyTimes(
       List<FaultRecord> faults, List<OperationSpan> core, long from, long to) {
     return Stream.of(
             Stream.of(to),
@@ -84,17 +90,17 @@ public record NodeActivity(List<NodeStates> nodes, List<NodeLogs.Line> log, int 
         .toList();
   }
 
-  /** The lines around some moments, as many around each. */
-  public static List<NodeLogs.Line> nearest(List<NodeLogs.Line> lines, List<Long> moments) {
-    int[] places =
-        moments.stream()
+  /** Selects the lines nearest to the given times, about equally many for each time. */
+  public static List<NodeLogs.Line> nearestLines(List<NodeLogs.Line> lines, List<Long> keyTimes) {
+    int[] lineIndexes =
+        keyTimes.stream()
             .mapToInt(moment -> (int) lines.stream().filter(line -> line.nanos() <= moment).count())
             .toArray();
     return IntStream.range(0, lines.size())
         .boxed()
         .sorted(
             Comparator.comparingInt(line ->
-                IntStream.of(places).map(place -> Math.abs(place - line)).min().orElse(line)))
+                IntStream.of(lineIndexes).map(place -> Math.abs(place - line)).min().orElse(line)))
         .limit(LINES_MAX)
         .sorted()
         .map(lines::get)

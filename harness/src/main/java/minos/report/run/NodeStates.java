@@ -22,48 +22,54 @@ import minos.trace.TracedNodeEvent;
  * @param periods in no particular order; outside them the node was a follower
  */
 public record NodeStates(String node, List<StatePeriod> periods) {
-  private static final Set<Family> ENDING = Set.of(Family.KILL, Family.WIPE, Family.CRASH);
+  private static final Set<Family> KILLING_FAMILIES =
+      Set.of(Family.KILL, Family.WIPE, Family.CRASH);
 
   /** The states that reports show; a node in none of them is a follower. */
   public enum State {
     LEADS,
     DOWN,
     PAUSED,
-    /** It reaches no majority of the nodes. */
+    /** The node cannot reach a majority. */
     CUT_OFF
   }
 
   /**
-   * @param from nanoseconds since the run began, as is {@code to}
-   * @param words a description such as {@code n1 leads term 3}
+   * A period in which a node was in one state.
+   *
+   * @param from the start; like {@code to}, in nanoseconds since the run began
+   * @param description a description such as {@code n1 leads term 3}
    */
-  public record StatePeriod(State state, long from, long to, String words) {}
+  public record StatePeriod(State state, long from, long to, String description) {}
 
   /**
-   * @param notes leadership events, ordered by time
+   * Derives the states of each node.
+   *
+   * @param events leadership events, ordered by time
    * @param spans the operations of clients
-   * @param end of the run, in nanoseconds
+   * @param end the end of the run, in nanoseconds
    */
   public static List<NodeStates> of(
       List<String> nodes,
       List<FaultRecord> faults,
-      List<TracedNodeEvent> notes,
+      List<TracedNodeEvent> events,
       List<OperationSpan> spans,
       long end) {
-    List<NodeStates> lines = new ArrayList<>();
+    List<NodeStates> allStates = new ArrayList<>();
     for (String node : nodes) {
-      List<StatePeriod> broken = new ArrayList<>();
-      faults.forEach(fault -> broken(node, nodes, fault, end).ifPresent(broken::add));
-      broken.replaceAll(period -> untilServing(node, period, spans));
+      List<StatePeriod> outages = new ArrayList<>();
+      faults.forEach(fault -> outageFrom(node, nodes, fault, end).ifPresent(outages::add));
+      outages.replaceAll(period -> untilServing(node, period, spans));
       List<StatePeriod> periods = new ArrayList<>();
-      leading(node, notes, end).forEach(leads -> periods.add(untilDown(leads, broken)));
-      periods.addAll(broken);
-      lines.add(new NodeStates(node, List.copyOf(periods)));
+      leadershipPeriods(node, events, end)
+          .forEach(leadership -> periods.add(untilDown(leadership, outages)));
+      periods.addAll(outages);
+      allStates.add(new NodeStates(node, List.copyOf(periods)));
     }
-    return lines;
+    return allStates;
   }
 
-  /** A copy in which it is down from each of its crashes until it answers a client again. */
+  /** Returns a copy in which the node is down from each crash until it answers a client again. */
   NodeStates withCrashes(List<Finding> crashes, List<OperationSpan> spans, long end) {
     List<StatePeriod> down =
         crashes.stream()
@@ -83,8 +89,8 @@ public record NodeStates(String node, List<StatePeriod> periods) {
     return new NodeStates(node, Stream.concat(others, down.stream()).toList());
   }
 
-  /** Its states at a moment, in a few words. */
-  String at(long nanos) {
+  /** Describes the node's state at the given time, such as {@code leads, cut off}. */
+  String describeAt(long nanos) {
     Set<State> states =
         periods.stream()
             .filter(period -> period.from() <= nanos && nanos < period.to())
@@ -99,8 +105,8 @@ public record NodeStates(String node, List<StatePeriod> periods) {
   }
 
   /**
-   * A kill or a pause counts as healed when its last node is ready; one that has answered a client
-   * is up already.
+   * Ends a period once the node serves a client. A kill or a pause counts as healed only when its
+   * last node is ready, but this node may be up earlier.
    */
   private static StatePeriod untilServing(
       String node, StatePeriod period, List<OperationSpan> spans) {
@@ -113,16 +119,16 @@ public record NodeStates(String node, List<StatePeriod> periods) {
                         && span.from() < period.to()
                         && span.outcome() == Op.Type.OK
                         && span.node().equals(node))
-                // A request waits at a paused node, but is refused by one that is down.
+                // A paused node delays a request, but a node that is down refuses it.
                 .mapToLong(span ->
                     period.state() == State.DOWN ? span.from() : Math.min(span.to(), period.to()))
                 .min()
                 .orElse(period.to());
-    return new StatePeriod(period.state(), period.from(), to, period.words());
+    return new StatePeriod(period.state(), period.from(), to, period.description());
   }
 
-  /** The period in which a fault kept a node away; empty if it did not. */
-  private static Optional<StatePeriod> broken(
+  /** The period in which a fault made a node unavailable; empty if it did not. */
+  private static Optional<StatePeriod> outageFrom(
       String node, List<String> nodes, FaultRecord fault, long end) {
     Long from = fault.appliedNanos();
     if (from == null) {
@@ -138,10 +144,11 @@ public record NodeStates(String node, List<StatePeriod> periods) {
           .filter(any -> 2 * reached <= nodes.size());
     }
     boolean pauses = fault.fault().family() == Family.PAUSE;
-    String words = node + (pauses ? " is paused: " : " is down: ") + label;
+    String description = node + (pauses ? " is paused: " : " is down: ") + label;
     return Optional.of(
-            new StatePeriod(pauses ? State.PAUSED : State.DOWN, from, Math.max(to, from), words))
-        .filter(any -> pauses || ENDING.contains(fault.fault().family()))
+            new StatePeriod(
+                pauses ? State.PAUSED : State.DOWN, from, Math.max(to, from), description))
+        .filter(any -> pauses || KILLING_FAMILIES.contains(fault.fault().family()))
         .filter(any -> fault.nodes().contains(node));
   }
 
@@ -149,35 +156,41 @@ public record NodeStates(String node, List<StatePeriod> periods) {
    * Ends the leadership of a node when the node goes down, since a killed node does not report that
    * it no longer leads.
    */
-  private static StatePeriod untilDown(StatePeriod leads, List<StatePeriod> broken) {
+  private static StatePeriod untilDown(StatePeriod leadership, List<StatePeriod> outages) {
     long to =
-        broken.stream()
-            .filter(period -> period.state() == State.DOWN && period.from() >= leads.from())
+        outages.stream()
+            .filter(period -> period.state() == State.DOWN && period.from() >= leadership.from())
             .mapToLong(StatePeriod::from)
             .min()
-            .orElse(leads.to());
-    return new StatePeriod(leads.state(), leads.from(), Math.min(to, leads.to()), leads.words());
+            .orElse(leadership.to());
+    return new StatePeriod(
+        leadership.state(),
+        leadership.from(),
+        Math.min(to, leadership.to()),
+        leadership.description());
   }
 
-  private static List<StatePeriod> leading(String node, List<TracedNodeEvent> notes, long end) {
+  private static List<StatePeriod> leadershipPeriods(
+      String node, List<TracedNodeEvent> events, long end) {
     List<StatePeriod> periods = new ArrayList<>();
-    TracedNodeEvent won = null;
-    for (TracedNodeEvent note : notes) {
-      if (note.node().equals(node) && (note.beginsLeadership() || note.endsLeadership())) {
-        if (won != null) {
-          periods.add(leads(won, note.nanos()));
+    TracedNodeEvent election = null;
+    for (TracedNodeEvent event : events) {
+      if (event.node().equals(node) && (event.beginsLeadership() || event.endsLeadership())) {
+        if (election != null) {
+          periods.add(leadership(election, event.nanos()));
         }
-        won = note.beginsLeadership() ? note : null;
+        election = event.beginsLeadership() ? event : null;
       }
     }
-    if (won != null) {
-      periods.add(leads(won, Math.max(end, won.nanos())));
+    if (election != null) {
+      periods.add(leadership(election, Math.max(end, election.nanos())));
     }
     return periods;
   }
 
-  private static StatePeriod leads(TracedNodeEvent begun, long to) {
-    String words = begun.node() + " leads" + (begun.term() == 0 ? "" : " term " + begun.term());
-    return new StatePeriod(State.LEADS, begun.nanos(), to, words);
+  private static StatePeriod leadership(TracedNodeEvent election, long to) {
+    String description =
+        election.node() + " leads" + (election.term() == 0 ? "" : " term " + election.term());
+    return new StatePeriod(State.LEADS, election.nanos(), to, description);
   }
 }

@@ -19,19 +19,19 @@ import minos.report.picture.OperationSpan;
 import minos.report.picture.RecordedTimes;
 
 /**
- * Names operations by their times, which tables and charts show, too: {@code process 6 read 3 at
- * 14.213 s}. Other operations keep their indices.
+ * Refers to operations by their times, as tables and charts do: {@code process 6 read 3 at 14.213
+ * s}. Operations outside the given spans keep their indices.
  *
  * @param spans the operations, with the times that the report shows
  */
 public record OperationTimes(List<OperationSpan> spans) {
   /**
-   * The times for a reason about a recorded history; empty if they do not distinguish its
-   * operations: a history from a file may have no times, and that of an object in memory takes
-   * microseconds.
+   * Returns the operation times for a reason about a recorded history; empty if the times do not
+   * distinguish the operations. A history from a file may have no times, and calls on an in-memory
+   * object take only microseconds.
    *
-   * @param history empty if only the contradiction is at hand
-   * @param core operations of the contradiction, with the times that the report shows
+   * @param history empty if only the contradiction is available
+   * @param core the operations of the contradiction, with the times that the report shows
    */
   public static Optional<OperationTimes> ifDistinct(
       Reason reason, Optional<Columns> history, List<OperationSpan> core) {
@@ -40,7 +40,7 @@ public record OperationTimes(List<OperationSpan> spans) {
     history.ifPresent(columns ->
         reason
             .references()
-            .flatMap(place -> find(columns, place.index()).stream())
+            .flatMap(reference -> find(columns, reference.index()).stream())
             .map(RecordedTimes.of(columns)::of)
             .forEach(span -> spans.putIfAbsent(span.index(), span)));
     Set<String> times = new HashSet<>(Set.of(seconds(0)));
@@ -49,16 +49,16 @@ public record OperationTimes(List<OperationSpan> spans) {
         : Optional.empty();
   }
 
-  public String text(Reason reason) {
-    return reason.text(place -> name(place).orElseGet(place::byIndex));
+  public String format(Reason reason) {
+    return reason.text(reference -> name(reference).orElseGet(reference::byIndex));
   }
 
-  private Optional<String> name(Reference place) {
-    return switch (place) {
+  private Optional<String> name(Reference reference) {
+    return switch (reference) {
       case Reference.Moment moment ->
           spans.stream()
-              .flatMap(
-                  span -> Stream.concat(Stream.of(span.invoked()), Stream.ofNullable(span.ended())))
+              .flatMap(span ->
+                  Stream.concat(Stream.of(span.invocation()), Stream.ofNullable(span.completion())))
               .filter(op -> op.index() == moment.index())
               .findFirst()
               .map(op -> seconds(op.time()));
@@ -66,16 +66,16 @@ public record OperationTimes(List<OperationSpan> spans) {
           spans.stream()
               .filter(span -> span.index() == position.index())
               .findFirst()
-              .flatMap(span -> when(span, position.completed()))
+              .flatMap(span -> timeSuffix(span, position.completed()))
               .map(time ->
                   position.remark().isEmpty() ? time : time + " (" + position.remark() + ")");
     };
   }
 
-  private static Optional<String> when(OperationSpan span, OptionalLong completed) {
+  private static Optional<String> timeSuffix(OperationSpan span, OptionalLong completed) {
     return completed.isEmpty()
         ? Optional.of(", begun at " + seconds(span.from()))
-        : Optional.ofNullable(span.ended())
+        : Optional.ofNullable(span.completion())
             .filter(ended -> ended.index() == completed.getAsLong())
             .map(ended -> " at " + seconds(ended.time()));
   }

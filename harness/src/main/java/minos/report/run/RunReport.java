@@ -48,9 +48,9 @@ public record RunReport(
   public static final String COUNTEREXAMPLE = "counterexample.txt";
 
   /**
-   * What the results folder has beside the history.
+   * The context that the results folder provides, apart from the history.
    *
-   * @param files of the run, relative to its folder
+   * @param files the run's files, relative to its folder
    * @param nodeActivity states and log lines of the nodes
    * @param earlierOccurrences earlier runs with the same anomaly
    */
@@ -78,14 +78,14 @@ public record RunReport(
   }
 
   /** A copy with links to these files of the run. */
-  public RunReport withFiles(List<String> linked) {
+  public RunReport withFiles(List<String> files) {
     return with(
-        new Surroundings(linked, surroundings.nodeActivity(), surroundings.earlierOccurrences()));
+        new Surroundings(files, surroundings.nodeActivity(), surroundings.earlierOccurrences()));
   }
 
   /** A copy with the activity of the nodes and earlier occurrences. */
-  public RunReport withContext(NodeActivity activity, EarlierOccurrences seen) {
-    return with(new Surroundings(surroundings.files(), activity, seen));
+  public RunReport withContext(NodeActivity activity, EarlierOccurrences occurrences) {
+    return with(new Surroundings(surroundings.files(), activity, occurrences));
   }
 
   private RunReport with(Surroundings others) {
@@ -122,39 +122,39 @@ public record RunReport(
   }
 
   /** The reasons for the verdict in whole sentences, the most important first. */
-  public List<String> why() {
-    return VerdictReasons.of(verdict(), contradiction(), "verdict.json", this::timed);
+  public List<String> reasons() {
+    return VerdictReasons.of(verdict(), contradiction(), "verdict.json", this::formatWithTimes);
   }
 
   /**
-   * The {@link #why reasons} that only doubt the run, if there is a violation: faults without
-   * evidence, failed servers. They do not explain the violation.
+   * If there is a violation, returns the {@link #reasons reasons} that do not explain it but only
+   * cast doubt on the run, such as faults without evidence or failed servers.
    */
   public List<String> doubts() {
     if (verdict().validity() != Validity.INVALID) {
       return List.of();
     }
-    Set<String> ofRun =
+    Set<String> doubtTexts =
         Stream.concat(
                 outcome().findings().stream()
                     .filter(it -> !it.isViolation())
                     .flatMap(it -> it.reasons().stream()),
                 outcome().doubts().stream().map(Doubt::reason))
-            .map(this::timed)
+            .map(this::formatWithTimes)
             .map(Paint::harmless)
             .collect(Collectors.toSet());
-    return why().stream().filter(ofRun::contains).toList();
+    return reasons().stream().filter(doubtTexts::contains).toList();
   }
 
-  /** The {@link #why reasons} without the {@link #doubts}. */
-  public List<String> proof() {
+  /** The {@link #reasons reasons} without the {@link #doubts}. */
+  public List<String> mainReasons() {
     List<String> doubts = doubts();
-    return why().stream().filter(reason -> !doubts.contains(reason)).toList();
+    return reasons().stream().filter(reason -> !doubts.contains(reason)).toList();
   }
 
   /**
-   * Whether the planted flaw was reached, if the run did not detect it; empty if it did, if there
-   * is no flaw, or if that is unknown.
+   * Describes whether an undetected planted flaw was reached; empty if the run detected the flaw,
+   * had no flaw, or did not record whether it was reached.
    */
   public Optional<String> undetectedFlaw() {
     OptionalLong deviations = info().flawDeviations();
@@ -169,21 +169,21 @@ public record RunReport(
                 Locale.ROOT, "%s was reached %,d times, undetected", flaw, deviations.getAsLong()));
   }
 
-  /** The findings that servers have shown, by a crash, a report or their stacks. */
+  /** The findings that come from the servers: crashes, error reports and stack dumps. */
   public List<Finding> serverFindings() {
     return outcome().distinctFindings().stream()
         .filter(it ->
             it.kind() != Finding.Kind.CONTRADICTION
-                && (it.isIdentified() || !it.evidence().report().isEmpty()))
+                && (it.hasSpecificSignature() || !it.evidence().report().isEmpty()))
         .toList();
   }
 
   /** How the verdict of Knossos compares, if it checked the history, too. */
   public Optional<String> secondOpinion() {
-    return SecondOpinion.in(verdict()).map(opinion -> opinion.comparison().words());
+    return SecondOpinion.findIn(verdict()).map(opinion -> opinion.comparison().description());
   }
 
-  /** What charts show of this run. */
+  /** The data for the charts of this run. */
   public Timeline timeline() {
     long lastIndex = spans.isEmpty() ? -1 : spans.getLast().index();
     // Operations on ballast are not in the history.
@@ -205,8 +205,8 @@ public record RunReport(
   }
 
   /** A checker's sentence with the times of operations instead of their indices. */
-  public String timed(Reason sentence) {
-    return new OperationTimes(spans).text(sentence);
+  public String formatWithTimes(Reason sentence) {
+    return new OperationTimes(spans).format(sentence);
   }
 
   /** The time at which the last operation or fault ended, in nanoseconds since the run began. */

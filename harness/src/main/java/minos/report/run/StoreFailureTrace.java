@@ -13,8 +13,8 @@ import minos.text.MinosCommandName;
 import minos.time.Durations;
 
 /**
- * Where to look if a store failed without a wrong answer: what clients saw does not explain that,
- * but the servers' logs may.
+ * Points to the relevant server logs if a store failed without a wrong answer. The history does not
+ * explain such a failure, but the logs may.
  */
 public final class StoreFailureTrace {
   private StoreFailureTrace() {}
@@ -24,12 +24,12 @@ public final class StoreFailureTrace {
     Duration start = Duration.ofSeconds(Duration.ofNanos(startNanos(run).orElse(0)).toSeconds());
     String from = start.isZero() ? "" : " --from " + Durations.label(start);
     return failure(run)
-        .map(failure -> MinosCommandName.get() + " trace " + ShellText.word(run.folder()) + from);
+        .map(failure -> MinosCommandName.get() + " trace " + ShellText.quote(run.folder()) + from);
   }
 
   /**
-   * Since when the store has failed, in nanoseconds since the run began; empty if it did not, or if
-   * that is unknown.
+   * When the store began to fail, in nanoseconds since the run began; empty if it did not fail, or
+   * if the time is unknown.
    */
   static OptionalLong startNanos(RunReport run) {
     return failure(run).map(finding -> startNanos(run, finding)).orElseGet(OptionalLong::empty);
@@ -46,7 +46,7 @@ public final class StoreFailureTrace {
     if (finding.evidence().nanos().isPresent()) {
       return OptionalLong.of(Math.max(0, finding.evidence().nanos().getAsLong()));
     }
-    // Without the time of an exit, the last success at that server comes nearest.
+    // If the exit time is unknown, the last success at that server is the best estimate.
     return finding
         .evidence()
         .node()
@@ -55,8 +55,8 @@ public final class StoreFailureTrace {
   }
 
   /**
-   * The time of the last success, or of the last fault if that began earlier, because a store may
-   * serve only some operations again.
+   * The time of the last success or the start of the last fault, whichever is earlier, because a
+   * store may recover for only some operations.
    */
   private static long lastServed(RunReport run) {
     long lastOk = lastOk(run.spans().stream()).orElse(0);

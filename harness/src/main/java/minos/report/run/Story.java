@@ -15,16 +15,17 @@ import minos.report.picture.Contradiction;
 import minos.report.picture.OperationSpan;
 
 /**
- * What happened to the nodes from the last good state to a failure: faults, also healed ones,
- * elections, and the operations that contradict each other. It is empty without a failure.
+ * What happened to the nodes from the last good state to a failure: faults, including healed ones,
+ * elections, and the operations that contradict each other. Empty without a failure.
  *
- * @param events ordered by time
- * @param omitted how many events in between were left out
- * @param losses which files its power losses have changed
+ * @param events the events, ordered by time
+ * @param omitted how many events were left out
+ * @param powerLossNotes describes the files that power losses changed
  */
-public record Story(List<String> nodes, List<Event> events, int omitted, List<String> losses) {
+public record Story(
+    List<String> nodes, List<Event> events, int omitted, List<String> powerLossNotes) {
   /**
-   * A store may show the harm of a fault this long after its healing, such as after the next
+   * Damage from a fault may appear this long after the fault was healed, such as after the next
    * election.
    */
   private static final long AFTERMATH_NANOS = 3_000_000_000L;
@@ -40,33 +41,37 @@ public record Story(List<String> nodes, List<Event> events, int omitted, List<St
   }
 
   /**
-   * @param states of each node just after it, such as {@code leads, cut off}
+   * One event of the story.
+   *
+   * @param states the state of each node just after the event, such as {@code leads, cut off}
    */
-  public record Event(long nanos, Kind kind, String what, List<String> states) {}
+  public record Event(long nanos, Kind kind, String description, List<String> states) {}
 
   /** When the story of a contradiction begins. */
-  static long start(Contradiction found) {
-    return Math.max(0, found.from() - AFTERMATH_NANOS);
+  static long start(Contradiction contradiction) {
+    return Math.max(0, contradiction.from() - AFTERMATH_NANOS);
   }
 
   /**
-   * @param eventsMax if there are more, those nearest to the operations are kept
+   * Builds the story of a run.
+   *
+   * @param eventsMax the maximum number of events; those nearest to the operations are kept
    */
   public static Story of(RunReport run, int eventsMax) {
     return of(run.timeline(), eventsMax);
   }
 
   public static Story of(Timeline timeline, int eventsMax) {
-    Optional<Contradiction> found = timeline.contradiction();
-    if (found.isEmpty() && timeline.failingSince().isEmpty()) {
+    Optional<Contradiction> contradiction = timeline.contradiction();
+    if (contradiction.isEmpty() && timeline.failingSince().isEmpty()) {
       return new Story(List.of(), List.of(), 0, List.of());
     }
     long since = timeline.failingSince().orElse(0);
-    long start = found.map(Story::start).orElse(since - AFTERMATH_NANOS);
-    long end = found.map(Contradiction::seenNanos).orElse(since + AFTERMATH_NANOS);
+    long start = contradiction.map(Story::start).orElse(since - AFTERMATH_NANOS);
+    long end = contradiction.map(Contradiction::seenNanos).orElse(since + AFTERMATH_NANOS);
     List<Event> all = new ArrayList<>();
-    List<String> losses = new ArrayList<>();
-    Consumer<Event> add =
+    List<String> powerLossNotes = new ArrayList<>();
+    Consumer<Event> addIfInRange =
         event -> {
           if (event.nanos() >= start && event.nanos() <= end) {
             all.add(event);
@@ -75,18 +80,19 @@ public record Story(List<String> nodes, List<Event> events, int omitted, List<St
     for (FaultPeriod fault : timeline.faultPeriods()) {
       if (fault.proof().proven() && fault.overlaps(start, end)) {
         all.add(event(timeline, Math.min(fault.from(), end), Kind.FAULT, fault.label()));
-        add.accept(event(timeline, fault.to(), Kind.HEALING, "end of " + fault.kind()));
+        addIfInRange.accept(event(timeline, fault.to(), Kind.HEALING, "end of " + fault.kind()));
         fault.proof().lines().stream()
             .filter(DiskUse::namesFiles)
-            .forEach(line -> losses.add("at " + seconds(fault.from()) + ", " + line));
+            .forEach(line -> powerLossNotes.add("at " + seconds(fault.from()) + ", " + line));
       }
     }
     timeline.nodes().stream()
         .flatMap(node -> node.periods().stream())
         .filter(period -> period.state() == NodeStates.State.LEADS)
-        .forEach(
-            period -> add.accept(event(timeline, period.from(), Kind.ELECTION, period.words())));
-    List<Event> operations = found.map(it -> operations(timeline, it)).orElse(List.of());
+        .forEach(period ->
+            addIfInRange.accept(
+                event(timeline, period.from(), Kind.ELECTION, period.description())));
+    List<Event> operations = contradiction.map(it -> operations(timeline, it)).orElse(List.of());
     ToLongFunction<Event> distance =
         event ->
             operations.stream()
@@ -102,13 +108,14 @@ public record Story(List<String> nodes, List<Event> events, int omitted, List<St
         timeline.nodes().stream().map(NodeStates::node).toList(),
         kept,
         operations.size() + all.size() - kept.size(),
-        losses);
+        powerLossNotes);
   }
 
-  private static List<Event> operations(Timeline timeline, Contradiction found) {
+  private static List<Event> operations(Timeline timeline, Contradiction contradiction) {
     List<Event> events = new ArrayList<>();
-    for (OperationSpan span : found.excerpt(OPERATIONS_MAX)) {
-      Kind kind = span.index() == found.refused() ? Kind.REFUSED_OPERATION : Kind.OPERATION;
+    for (OperationSpan span : contradiction.excerpt(OPERATIONS_MAX)) {
+      Kind kind =
+          span.index() == contradiction.refusedIndex() ? Kind.REFUSED_OPERATION : Kind.OPERATION;
       String at = span.node().isEmpty() ? "" : " at " + span.node();
       events.add(
           event(timeline, span.lastKnownTime(), kind, span.call() + at + ": " + span.result()));
@@ -116,22 +123,25 @@ public record Story(List<String> nodes, List<Event> events, int omitted, List<St
     return events;
   }
 
-  private static Event event(Timeline timeline, long nanos, Kind kind, String what) {
+  private static Event event(Timeline timeline, long nanos, Kind kind, String description) {
     return new Event(
-        nanos, kind, what, timeline.nodes().stream().map(node -> node.at(nanos)).toList());
+        nanos,
+        kind,
+        description,
+        timeline.nodes().stream().map(node -> node.describeAt(nanos)).toList());
   }
 
   public boolean hasFault() {
     return events.stream().anyMatch(event -> event.kind() == Kind.FAULT);
   }
 
-  /** Whether it tells more than the list of active faults does. */
+  /** Whether the story has several faults, and so adds to the list of active faults. */
   public boolean hasSeveralFaults() {
     return events.stream().filter(event -> event.kind() == Kind.FAULT).count() > 1;
   }
 
-  /** Says what was left out; empty if nothing was. */
-  public Optional<String> cut() {
+  /** Returns a note on the omitted events; empty if there are none. */
+  public Optional<String> omissionNote() {
     return Optional.of("not shown: %d events that are further from the failure".formatted(omitted))
         .filter(any -> omitted > 0);
   }

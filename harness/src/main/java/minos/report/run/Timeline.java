@@ -14,14 +14,14 @@ import minos.report.picture.OperationSpan;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a page shows over time: the operations of a run or of a recorded history, and what is known
- * of faults and nodes.
+ * The time-based data of a page: the operations of a run or a recorded history, and the known
+ * faults and node states.
  *
  * @param spans client operations, ordered by start time
  * @param faultPeriods the faults, ordered by request time
  * @param nodes the states of each node
- * @param clients number of clients: after an unknown outcome, a client continues as the process
- *     whose number is higher by this much; 0 if unknown
+ * @param clients the number of clients, or 0 if unknown; after an unknown outcome, process p
+ *     continues as process p + clients
  * @param failingSince when the store began to fail without a wrong answer
  */
 public record Timeline(
@@ -34,22 +34,23 @@ public record Timeline(
 
   /** The time at which the last operation or fault ended, in nanoseconds since the run began. */
   public long end() {
-    long ofSpans = spans.stream().mapToLong(OperationSpan::lastKnownTime).reduce(1, Math::max);
-    return faultPeriods.stream().mapToLong(FaultPeriod::to).reduce(ofSpans, Math::max);
+    long lastOperationEnd =
+        spans.stream().mapToLong(OperationSpan::lastKnownTime).reduce(1, Math::max);
+    return faultPeriods.stream().mapToLong(FaultPeriod::to).reduce(lastOperationEnd, Math::max);
   }
 
   public List<OperationSpan> spansOf(@Nullable Object key) {
-    return spans.stream().filter(span -> Objects.equals(span.invoked().key(), key)).toList();
+    return spans.stream().filter(span -> Objects.equals(span.invocation().key(), key)).toList();
   }
 
   /**
-   * Names the faults that were active when the operation that fits no order ran, and apart from
-   * them those that had come and gone since shortly before the contradiction began.
+   * Lists the faults that were active during the operation that fits no order. Separately lists the
+   * faults that were healed earlier, going back to shortly before the contradiction began.
    */
   public String faultsAround(Contradiction found) {
-    long refused =
+    long refusedStartNanos =
         found.core().stream()
-            .filter(span -> span.index() == found.refused())
+            .filter(span -> span.index() == found.refusedIndex())
             .mapToLong(OperationSpan::from)
             .findFirst()
             .orElse(found.from());
@@ -58,9 +59,11 @@ public record Timeline(
     for (FaultPeriod fault : faultPeriods) {
       if (fault.overlaps(Story.start(found), found.seenNanos())) {
         // A fault may take effect before it is proven.
-        String early =
-            fault.from() > found.seenNanos() ? ", requested at " + seconds(fault.requested()) : "";
-        (fault.to() < refused ? healed : active).add(withTimes(fault) + early);
+        String requestNote =
+            fault.from() > found.seenNanos()
+                ? ", requested at " + seconds(fault.requestedNanos())
+                : "";
+        (fault.to() < refusedStartNanos ? healed : active).add(labelWithTimes(fault) + requestNote);
       }
     }
     return (active.isEmpty()
@@ -69,13 +72,13 @@ public record Timeline(
         + (healed.isEmpty() ? "" : "; healed before: " + String.join("; ", healed));
   }
 
-  /** Such as {@code kill-one n2 (1.000 s to 2.500 s)}. */
-  public static String withTimes(FaultPeriod fault) {
+  /** Formats a fault with its times: {@code kill-one n2 (1.000 s to 2.500 s)}. */
+  public static String labelWithTimes(FaultPeriod fault) {
     return "%s (%s to %s)".formatted(fault.label(), seconds(fault.from()), seconds(fault.to()));
   }
 
   /** A checker's sentence with the times of operations instead of their indices. */
-  public String timed(Reason sentence) {
-    return new OperationTimes(spans).text(sentence);
+  public String formatWithTimes(Reason sentence) {
+    return new OperationTimes(spans).format(sentence);
   }
 }

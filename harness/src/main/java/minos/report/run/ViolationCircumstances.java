@@ -10,15 +10,15 @@ import minos.report.picture.Contradiction;
 import minos.report.run.NodeStates.StatePeriod;
 
 /**
- * Says under which fault, and at a node of which role, a contradiction arose. The same bug mostly
- * gives the same words.
+ * Describes the fault under which a contradiction arose, and the role of the node involved. The
+ * same bug usually gives the same description.
  */
 public final class ViolationCircumstances {
   /**
-   * Families of faults, those first that can do the most harm; a partition is only the means by
-   * which others show.
+   * Fault families, the most harmful first; a partition merely exposes the damage from other
+   * faults.
    */
-  private static final List<String> GRAVEST_FIRST =
+  private static final List<String> FAMILIES_BY_SEVERITY =
       List.of(
           "wipe",
           "disk",
@@ -35,7 +35,10 @@ public final class ViolationCircumstances {
 
   private ViolationCircumstances() {}
 
-  /** Such as {@code after kill, at the leader}; without the role if no leader is known. */
+  /**
+   * Returns a phrase such as {@code after kill, at the leader}; omits the role if no leader is
+   * known.
+   */
   public static String of(
       Contradiction contradiction, List<FaultPeriod> faults, List<NodeStates> nodes) {
     String fault =
@@ -45,12 +48,13 @@ public final class ViolationCircumstances {
             .map(FaultPeriod::family)
             .min(
                 Comparator.comparingInt(family ->
-                    Math.floorMod(GRAVEST_FIRST.indexOf(family), GRAVEST_FIRST.size() + 1)))
+                    Math.floorMod(
+                        FAMILIES_BY_SEVERITY.indexOf(family), FAMILIES_BY_SEVERITY.size() + 1)))
             .map("after "::concat)
             .orElse("without a fault");
     return contradiction.core().stream()
         .filter(operation ->
-            operation.index() == contradiction.refused() && !operation.node().isEmpty())
+            operation.index() == contradiction.refusedIndex() && !operation.node().isEmpty())
         .findFirst()
         .flatMap(operation -> role(operation.node(), operation.lastKnownTime(), nodes))
         .map(role -> fault + ", at " + role)
@@ -58,21 +62,21 @@ public final class ViolationCircumstances {
   }
 
   private static Optional<String> role(String node, long nanos, List<NodeStates> nodes) {
-    Map<String, StatePeriod> latest = new HashMap<>();
+    Map<String, StatePeriod> lastLeaderships = new HashMap<>();
     nodes.forEach(states ->
         states.periods().stream()
             .filter(period -> period.state() == NodeStates.State.LEADS && period.from() <= nanos)
             .max(Comparator.comparingLong(StatePeriod::from))
-            .ifPresent(period -> latest.put(states.node(), period)));
-    if (latest.isEmpty()) {
+            .ifPresent(period -> lastLeaderships.put(states.node(), period)));
+    if (lastLeaderships.isEmpty()) {
       return Optional.empty();
     }
-    StatePeriod own = latest.get(node);
-    if (own == null || own.to() < nanos) {
+    StatePeriod leadership = lastLeaderships.get(node);
+    if (leadership == null || leadership.to() < nanos) {
       return Optional.of("a follower");
     }
     return Optional.of(
-        latest.values().stream().anyMatch(other -> other.from() > own.from())
+        lastLeaderships.values().stream().anyMatch(other -> other.from() > leadership.from())
             ? "a deposed leader"
             : "the leader");
   }

@@ -15,59 +15,63 @@ public final class Availability {
   private static final long SLICES_MAX = 1_000_000;
 
   /** Start times of successful operations, ascending. */
-  private final long[] began;
+  private final long[] okStarts;
 
-  private final long[] ended;
+  private final long[] okEnds;
 
   /** For each successful operation, the earliest completion among itself and all later ones. */
   private final long[] earliestEnd;
 
-  private final long slice;
-  private final boolean[] busy;
-  private final boolean[] served;
+  private final long sliceNanos;
+  private final boolean[] busySlices;
+  private final boolean[] servedSlices;
 
   /** The faults, ordered by start time. */
   private final List<FaultPeriod> faults;
 
   /**
-   * @param spans ordered by start time
+   * Indexes the operations by time.
+   *
+   * @param spans the operations, ordered by start time
    */
   public Availability(List<OperationSpan> spans, List<FaultPeriod> faults) {
     this.faults = faults.stream().sorted(Comparator.comparingLong(FaultPeriod::from)).toList();
     List<OperationSpan> ok = spans.stream().filter(span -> span.outcome() == Op.Type.OK).toList();
-    began = ok.stream().mapToLong(OperationSpan::from).toArray();
-    ended = ok.stream().mapToLong(OperationSpan::to).toArray();
-    earliestEnd = Arrays.copyOf(ended, ended.length);
+    okStarts = ok.stream().mapToLong(OperationSpan::from).toArray();
+    okEnds = ok.stream().mapToLong(OperationSpan::to).toArray();
+    earliestEnd = Arrays.copyOf(okEnds, okEnds.length);
     for (int i = earliestEnd.length - 2; i >= 0; i--) {
       earliestEnd[i] = Math.min(earliestEnd[i], earliestEnd[i + 1]);
     }
     long end = spans.stream().mapToLong(OperationSpan::lastKnownTime).max().orElse(0);
-    slice = Math.max(SLICE_NANOS, end / SLICES_MAX);
-    int slices = (int) (end / slice) + 1;
-    served = new boolean[slices];
-    for (long each : ended) {
-      served[(int) (each / slice)] = true;
+    sliceNanos = Math.max(SLICE_NANOS, end / SLICES_MAX);
+    int slices = (int) (end / sliceNanos) + 1;
+    servedSlices = new boolean[slices];
+    for (long each : okEnds) {
+      servedSlices[(int) (each / sliceNanos)] = true;
     }
-    busy = busy(spans, slices);
+    busySlices = busySlices(spans, slices);
   }
 
   /** How a fault affected clients. */
   public FaultImpact impactOf(FaultPeriod fault) {
     long ok = 0;
-    for (int i = firstBegunFrom(fault.from()); i < began.length && began[i] <= fault.to(); i++) {
-      ok += ended[i] <= fault.to() ? 1 : 0;
+    for (int i = firstStartAtOrAfter(fault.from());
+        i < okStarts.length && okStarts[i] <= fault.to();
+        i++) {
+      ok += okEnds[i] <= fault.to() ? 1 : 0;
     }
-    int after = firstBegunFrom(fault.to());
+    int after = firstStartAtOrAfter(fault.to());
     return new FaultImpact(
         ok,
-        after < began.length
-            ? OptionalLong.of(undisturbed(fault.to(), earliestEnd[after]))
+        after < okStarts.length
+            ? OptionalLong.of(faultFreeNanos(fault.to(), earliestEnd[after]))
             : OptionalLong.empty(),
         share(fault.from(), fault.to()));
   }
 
-  /** The part of a period in which no fault was in force. */
-  private long undisturbed(long from, long to) {
+  /** The time within a period during which no fault was active. */
+  private long faultFreeNanos(long from, long to) {
     long free = 0;
     long at = from;
     for (FaultPeriod fault : faults) {
@@ -78,43 +82,45 @@ public final class Availability {
   }
 
   /**
-   * The share of 250 ms intervals with pending operations in which at least one operation
-   * succeeded.
+   * The fraction of 250 ms intervals in which at least one operation succeeded, counting only
+   * intervals with pending operations.
    *
    * @return empty if no operation was pending
    */
   public OptionalDouble share(long from, long to) {
-    int tried = 0;
-    int good = 0;
-    long last = Math.min(to / slice, busy.length - 1L);
-    for (int i = (int) Math.max(0, from / slice); i <= last; i++) {
-      tried += busy[i] ? 1 : 0;
-      good += busy[i] && served[i] ? 1 : 0;
+    int busyCount = 0;
+    int servedCount = 0;
+    long last = Math.min(to / sliceNanos, busySlices.length - 1L);
+    for (int i = (int) Math.max(0, from / sliceNanos); i <= last; i++) {
+      busyCount += busySlices[i] ? 1 : 0;
+      servedCount += busySlices[i] && servedSlices[i] ? 1 : 0;
     }
-    return tried == 0 ? OptionalDouble.empty() : OptionalDouble.of((double) good / tried);
+    return busyCount == 0
+        ? OptionalDouble.empty()
+        : OptionalDouble.of((double) servedCount / busyCount);
   }
 
-  private boolean[] busy(List<OperationSpan> spans, int slices) {
+  private boolean[] busySlices(List<OperationSpan> spans, int slices) {
     int[] change = new int[slices + 1];
     for (OperationSpan span : spans) {
-      change[(int) (span.from() / slice)]++;
-      change[(int) (span.lastKnownTime() / slice) + 1]--;
+      change[(int) (span.from() / sliceNanos)]++;
+      change[(int) (span.lastKnownTime() / sliceNanos) + 1]--;
     }
-    boolean[] any = new boolean[slices];
+    boolean[] isBusy = new boolean[slices];
     int open = 0;
     for (int i = 0; i < slices; i++) {
       open += change[i];
-      any[i] = open > 0;
+      isBusy[i] = open > 0;
     }
-    return any;
+    return isBusy;
   }
 
-  private int firstBegunFrom(long nanos) {
+  private int firstStartAtOrAfter(long nanos) {
     int low = 0;
-    int high = began.length;
+    int high = okStarts.length;
     while (low < high) {
       int middle = (low + high) >>> 1;
-      if (began[middle] < nanos) {
+      if (okStarts[middle] < nanos) {
         low = middle + 1;
       } else {
         high = middle;

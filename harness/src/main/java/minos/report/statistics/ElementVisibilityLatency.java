@@ -31,14 +31,14 @@ final class ElementVisibilityLatency {
    * objects.
    */
   static Optional<Percentiles> of(List<OperationSpan> spans) {
-    if (spans.stream().noneMatch(span -> ADDS.contains(span.invoked().f()))
-        || spans.stream().anyMatch(span -> span.invoked().key() != null)) {
+    if (spans.stream().noneMatch(span -> ADDS.contains(span.invocation().f()))
+        || spans.stream().anyMatch(span -> span.invocation().key() != null)) {
       return Optional.empty();
     }
     List<OperationSpan> reads =
         spans.stream()
-            .filter(span -> span.outcome() == Op.Type.OK && READS.contains(span.invoked().f()))
-            .filter(span -> !lists(span).isEmpty())
+            .filter(span -> span.outcome() == Op.Type.OK && READS.contains(span.invocation().f()))
+            .filter(span -> !returnedLists(span).isEmpty())
             .sorted(Comparator.comparingLong(OperationSpan::from).reversed())
             .toList();
     return Optional.of(Percentiles.of(latencies(reads, provenAt(spans, reads))))
@@ -46,8 +46,8 @@ final class ElementVisibilityLatency {
   }
 
   /** The lists that a read returned: one, or one for each node. */
-  private static List<Collection<?>> lists(OperationSpan read) {
-    @Nullable Object value = read.ended() == null ? null : read.ended().value();
+  private static List<Collection<?>> returnedLists(OperationSpan read) {
+    @Nullable Object value = read.completion() == null ? null : read.completion().value();
     Stream<?> values =
         value instanceof Map<?, ?> byNode ? byNode.values().stream() : Stream.of(value);
     return values.filter(List.class::isInstance).<Collection<?>>map(it -> (List<?>) it).toList();
@@ -55,42 +55,48 @@ final class ElementVisibilityLatency {
 
   /** When each element was first acknowledged or read. */
   private static Map<Object, Long> provenAt(List<OperationSpan> spans, List<OperationSpan> reads) {
-    Map<Object, Long> proven = new HashMap<>();
+    Map<Object, Long> provenAtNanos = new HashMap<>();
     for (OperationSpan span : spans) {
-      Object element = span.invoked().value();
-      if (span.outcome() == Op.Type.OK && ADDS.contains(span.invoked().f()) && element != null) {
-        proven.merge(element, span.to(), Math::min);
+      Object element = span.invocation().value();
+      if (span.outcome() == Op.Type.OK && ADDS.contains(span.invocation().f()) && element != null) {
+        provenAtNanos.merge(element, span.to(), Math::min);
       }
     }
     for (OperationSpan read : reads) {
-      lists(read)
-          .forEach(list -> list.forEach(element -> proven.merge(element, read.to(), Math::min)));
+      returnedLists(read)
+          .forEach(
+              list -> list.forEach(element -> provenAtNanos.merge(element, read.to(), Math::min)));
     }
-    return proven;
+    return provenAtNanos;
   }
 
   /**
-   * @param reads the latest first
+   * Returns the latency of each element that the last read contains.
+   *
+   * @param reads sorted with the latest first
    */
-  private static List<Long> latencies(List<OperationSpan> reads, Map<Object, Long> proven) {
-    Map<Object, Long> open = new HashMap<>(proven);
-    Set<Object> found = new HashSet<>();
+  private static List<Long> latencies(List<OperationSpan> reads, Map<Object, Long> provenAtNanos) {
+    Map<Object, Long> unmeasured = new HashMap<>(provenAtNanos);
+    Set<Object> seenInLaterReads = new HashSet<>();
     List<Long> latencies = new ArrayList<>();
     for (OperationSpan read : reads) {
-      List<Set<?>> lists = lists(read).stream().<Set<?>>map(HashSet::new).toList();
-      for (Iterator<Map.Entry<Object, Long>> left = open.entrySet().iterator(); left.hasNext(); ) {
-        Map.Entry<Object, Long> element = left.next();
+      List<Set<?>> lists = returnedLists(read).stream().<Set<?>>map(HashSet::new).toList();
+      for (Iterator<Map.Entry<Object, Long>> iterator = unmeasured.entrySet().iterator();
+          iterator.hasNext(); ) {
+        Map.Entry<Object, Long> element = iterator.next();
         if (lists.stream().allMatch(list -> list.contains(element.getKey()))) {
-          found.add(element.getKey());
+          seenInLaterReads.add(element.getKey());
         } else {
-          left.remove();
-          if (found.contains(element.getKey())) {
+          iterator.remove();
+          if (seenInLaterReads.contains(element.getKey())) {
             latencies.add(Math.max(0, read.from() - element.getValue()));
           }
         }
       }
     }
-    open.keySet().stream().filter(found::contains).forEach(element -> latencies.add(0L));
+    unmeasured.keySet().stream()
+        .filter(seenInLaterReads::contains)
+        .forEach(element -> latencies.add(0L));
     return latencies;
   }
 }

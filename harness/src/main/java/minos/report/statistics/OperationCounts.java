@@ -25,11 +25,11 @@ public record OperationCounts(long ok, long fail, long info, long keys) {
 
   @Override
   public String toString() {
-    return outcomes(ok, fail, info) + " · " + keys + (keys == 1 ? " key" : " keys");
+    return formatOutcomes(ok, fail, info) + " · " + keys + (keys == 1 ? " key" : " keys");
   }
 
-  public static String outcomes(long ok, long fail, long info) {
-    // The same text as with Locale.ROOT, whose data Java would have to load first.
+  public static String formatOutcomes(long ok, long fail, long info) {
+    // A null locale gives the same string as Locale.ROOT, whose data Java would have to load first.
     return String.format(
         (Locale) null, "%,d ops (%,d ok, %,d fail, %,d info)", ok + fail + info, ok, fail, info);
   }

@@ -10,39 +10,41 @@ import minos.report.picture.OperationSpan;
 /**
  * The number, rate and latencies of the operations in a run.
  *
- * @param nanos from the first invocation to the last completion
- * @param all latencies of successful operations
- * @param latencies the same by function
+ * @param nanos the time from the first invocation to the last completion
+ * @param overallLatency the latencies of all successful operations
+ * @param latencies the latencies of successful operations, by function
  */
 public record OperationStatistics(
     long ok,
     long fail,
     long info,
     long nanos,
-    Percentiles all,
+    Percentiles overallLatency,
     Map<String, Percentiles> latencies) {
 
   public static OperationStatistics of(List<OperationSpan> spans) {
     Map<Op.Type, Long> counts = new TreeMap<>();
-    Map<String, List<Long>> answered = new TreeMap<>();
-    long begin = Long.MAX_VALUE;
+    Map<String, List<Long>> okLatencies = new TreeMap<>();
+    long start = Long.MAX_VALUE;
     long end = 0;
     for (OperationSpan span : spans) {
       counts.merge(span.outcome(), 1L, Long::sum);
-      begin = Math.min(begin, span.from());
+      start = Math.min(start, span.from());
       end = Math.max(end, span.lastKnownTime());
       if (span.outcome() == Op.Type.OK) {
-        answered.computeIfAbsent(span.invoked().f(), f -> new ArrayList<>()).add(span.latency());
+        okLatencies
+            .computeIfAbsent(span.invocation().f(), f -> new ArrayList<>())
+            .add(span.latency());
       }
     }
     Map<String, Percentiles> latencies = new TreeMap<>();
-    answered.forEach((f, nanos) -> latencies.put(f, Percentiles.of(nanos)));
+    okLatencies.forEach((f, nanos) -> latencies.put(f, Percentiles.of(nanos)));
     return new OperationStatistics(
         counts.getOrDefault(Op.Type.OK, 0L),
         counts.getOrDefault(Op.Type.FAIL, 0L),
         counts.getOrDefault(Op.Type.INFO, 0L),
-        Math.max(0, end - begin),
-        Percentiles.of(answered.values().stream().flatMap(List::stream).toList()),
+        Math.max(0, end - start),
+        Percentiles.of(okLatencies.values().stream().flatMap(List::stream).toList()),
         latencies);
   }
 

@@ -7,11 +7,15 @@ public record Percentiles(int count, long p50, long p95, long p99, long max) {
   static Percentiles of(List<Long> nanos) {
     long[] sorted = nanos.stream().mapToLong(Long::longValue).sorted().toArray();
     return new Percentiles(
-        sorted.length, at(sorted, 0.50), at(sorted, 0.95), at(sorted, 0.99), at(sorted, 1));
+        sorted.length,
+        quantileOf(sorted, 0.50),
+        quantileOf(sorted, 0.95),
+        quantileOf(sorted, 0.99),
+        quantileOf(sorted, 1));
   }
 
   /** Returns a quantile of sorted numbers by the nearest-rank method. */
-  private static long at(long[] sorted, double quantile) {
+  private static long quantileOf(long[] sorted, double quantile) {
     return sorted.length == 0 ? 0 : sorted[(int) Math.ceil(quantile * sorted.length) - 1];
   }
 }

@@ -15,15 +15,15 @@ import minos.time.Durations;
  * The cost and the speed of replication: messages per operation, and the time until all nodes have
  * an element.
  *
- * @param okShare share of the operations that succeeded
- * @param messages number of messages between nodes; empty if unknown
- * @param perOperation the same for each operation
+ * @param okShare the share of the operations that succeeded
+ * @param messages the number of messages between nodes; empty if unknown
+ * @param messagesPerOperation the average number of these messages per operation
  */
 public record ReplicationStatistics(
     double okShare,
     OptionalLong messages,
-    OptionalDouble perOperation,
-    Optional<Percentiles> stable) {
+    OptionalDouble messagesPerOperation,
+    Optional<Percentiles> stableLatency) {
   private static final double PERCENT = 100;
 
   public static ReplicationStatistics of(
@@ -41,7 +41,7 @@ public record ReplicationStatistics(
   /** The lines for reports, each with its label; none if the number of messages is unknown. */
   public Map<String, String> lines() {
     Map<String, String> lines = new LinkedHashMap<>();
-    if (perOperation.isEmpty()) {
+    if (messagesPerOperation.isEmpty()) {
       return lines;
     }
     lines.put(
@@ -49,9 +49,9 @@ public record ReplicationStatistics(
         String.format(
             Locale.ROOT,
             "%.2f messages between nodes per operation; %.2f %% of the operations succeeded",
-            perOperation.getAsDouble(),
+            messagesPerOperation.getAsDouble(),
             PERCENT * okShare));
-    stable.ifPresent(latency ->
+    stableLatency.ifPresent(latency ->
         lines.put(
             "stable",
             "%,d elements; time until every read finds an element: p50 %s, p95 %s, p99 %s, max %s"

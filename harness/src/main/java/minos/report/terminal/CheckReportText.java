@@ -29,10 +29,10 @@ public final class CheckReportText {
   /**
    * The facts that one line of output shows.
    *
-   * @param name of the file or folder
-   * @param property that a valid history has: {@code linearizable}
-   * @param model it was checked against, and where that choice came from
-   * @param omissions what the malformed lines held that were ignored
+   * @param name the name of the file or folder
+   * @param property the property that a valid history has, such as {@code linearizable}
+   * @param model the model that the history was checked against, and where that choice came from
+   * @param omissions the events in malformed lines, which were ignored
    */
   public record Summary(
       String name,
@@ -42,10 +42,10 @@ public final class CheckReportText {
       MissingEventCounts omissions,
       Verdict verdict,
       long nanos) {
-    /** How the history was checked, and what of it was left out. */
-    public String circumstances() {
+    /** Describes how the history was checked, and which parts of it were ignored. */
+    public String checkDetails() {
       long skipped = omissions.lines();
-      String omitted = omissions.words();
+      String omitted = omissions.describe();
       return model
           + " · "
           + counts
@@ -65,56 +65,62 @@ public final class CheckReportText {
         + ": "
         + paint.verdict(validity, VerdictLine.verdict(validity, summary.property()))
         + " · "
-        + summary.circumstances()
+        + summary.checkDetails()
         + "\n";
   }
 
   /**
-   * The reasons for the verdict, and the contradiction if there is one.
+   * Formats the reasons for the verdict, and the contradiction if there is one.
    *
-   * @param history that was checked, whose times name its operations; without it, only the
-   *     operations of the contradiction have times
+   * @param history the checked history, so that operations can be identified by their times; if
+   *     empty, only the operations of the contradiction have times
    * @param explain whether to explain the contradiction step by step
    * @param columns maximum line width
    */
   public static String details(
       Verdict verdict, Optional<Columns> history, boolean explain, Paint paint, int columns) {
     List<String> lines = new ArrayList<>();
-    Optional<Contradiction> shown = contradiction(verdict, history);
-    Function<Reason, String> words = words(shown, history, Reason::toString);
+    Optional<Contradiction> shownContradiction = contradiction(verdict, history);
+    Function<Reason, String> reasonFormatter =
+        reasonFormatter(shownContradiction, history, Reason::toString);
     int width = columns - INDENT.length();
-    VerdictReasons.of(verdict, shown, "--json", words)
+    VerdictReasons.of(verdict, shownContradiction, "--json", reasonFormatter)
         .forEach(reason -> lines.addAll(WordWrap.of(Paint.harmless(reason), width)));
-    shown.ifPresent(found -> {
-      lines.addAll(ContradictionText.brief(found, "--json lists all of them", paint, width));
+    shownContradiction.ifPresent(contradiction -> {
+      lines.addAll(
+          ContradictionText.brief(contradiction, "--json lists all of them", paint, width));
       if (explain) {
-        lines.addAll(ContradictionText.explained(found, words, width));
+        lines.addAll(ContradictionText.explanation(contradiction, reasonFormatter, width));
       }
     });
     return lines.stream().map(line -> INDENT + line + "\n").collect(Collectors.joining());
   }
 
   /**
-   * The reasons for the verdict in whole sentences, which name operations by their times.
+   * Formats the reasons for the verdict as sentences that identify operations by their times.
    *
-   * @param otherwise puts a reason into words if the recorded times do not distinguish its
+   * @param fallbackFormatter formats a reason if the recorded times do not distinguish its
    *     operations
    */
   public static List<String> reasons(
-      Verdict verdict, Optional<Columns> history, Function<Reason, String> otherwise) {
-    Optional<Contradiction> shown = contradiction(verdict, history);
-    return VerdictReasons.of(verdict, shown, "--json", words(shown, history, otherwise));
+      Verdict verdict, Optional<Columns> history, Function<Reason, String> fallbackFormatter) {
+    Optional<Contradiction> shownContradiction = contradiction(verdict, history);
+    return VerdictReasons.of(
+        verdict,
+        shownContradiction,
+        "--json",
+        reasonFormatter(shownContradiction, history, fallbackFormatter));
   }
 
-  private static Function<Reason, String> words(
-      Optional<Contradiction> shown,
+  private static Function<Reason, String> reasonFormatter(
+      Optional<Contradiction> shownContradiction,
       Optional<Columns> history,
-      Function<Reason, String> otherwise) {
-    List<OperationSpan> core = shown.map(Contradiction::core).orElse(List.of());
+      Function<Reason, String> fallbackFormatter) {
+    List<OperationSpan> core = shownContradiction.map(Contradiction::core).orElse(List.of());
     return reason ->
         OperationTimes.ifDistinct(reason, history, core)
-            .map(times -> times.text(reason))
-            .orElseGet(() -> otherwise.apply(reason));
+            .map(times -> times.format(reason))
+            .orElseGet(() -> fallbackFormatter.apply(reason));
   }
 
   private static Optional<Contradiction> contradiction(Verdict verdict, Optional<Columns> history) {

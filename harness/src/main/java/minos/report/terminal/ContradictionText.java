@@ -20,34 +20,35 @@ final class ContradictionText {
   private static final List<String> HEADINGS =
       List.of("from", "to", "process", "node", "op", "result");
   private static final String INDENT = "  ";
-  private static final String STEP = "  - ";
+  private static final String STEP_BULLET = "  - ";
   private static final int ROWS_MAX = 24;
-  private static final int BRIEF_LENGTH = 160;
+  private static final int EXCHANGE_CHARS_MAX = 160;
 
   private ContradictionText() {}
 
   /**
-   * A table of the operations around the one that fits no order.
+   * Formats a table of the operation that fits no order and its neighbours.
    *
-   * @param rest tells the reader where to find the others
+   * @param whereToFindAll tells the reader where to find the omitted operations
    */
-  static List<String> brief(Contradiction found, String rest, Paint paint, int columns) {
-    List<OperationSpan> shown = found.excerpt(ROWS_MAX);
-    List<String> lines = table(found, shown, paint);
-    int before = found.core().indexOf(shown.getFirst());
-    int after = found.core().size() - shown.size() - before;
+  static List<String> brief(
+      Contradiction contradiction, String whereToFindAll, Paint paint, int columns) {
+    List<OperationSpan> shown = contradiction.excerpt(ROWS_MAX);
+    List<String> lines = table(contradiction, shown, paint);
+    int before = contradiction.core().indexOf(shown.getFirst());
+    int after = contradiction.core().size() - shown.size() - before;
     if (before + after > 0) {
       lines.addAll(
           WordWrap.of(
               "not shown: %,d operations before these, %,d after; %s"
-                  .formatted(before, after, rest),
+                  .formatted(before, after, whereToFindAll),
               columns));
     }
     for (OperationSpan span : shown) {
-      if (span.index() == found.refused() && !span.exchange().isEmpty()) {
+      if (span.index() == contradiction.refusedIndex() && !span.exchange().isEmpty()) {
         lines.add("request and answer of the operation that fits no order");
         for (String entry : span.exchange()) {
-          String line = ChartFrame.shortened(entry.replaceAll("\\s+", " "), BRIEF_LENGTH);
+          String line = ChartFrame.shortened(entry.replaceAll("\\s+", " "), EXCHANGE_CHARS_MAX);
           lines.addAll(WordWrap.hanging(INDENT, Paint.harmless(line), columns));
         }
       }
@@ -58,9 +59,9 @@ final class ContradictionText {
   /**
    * The requests and answers of all operations, after an empty line; empty if none was recorded.
    */
-  static List<String> exchanges(Contradiction found) {
+  static List<String> exchanges(Contradiction contradiction) {
     List<String> lines = new ArrayList<>();
-    for (OperationSpan span : found.core()) {
+    for (OperationSpan span : contradiction.core()) {
       if (!span.exchange().isEmpty()) {
         lines.add(INDENT + Paint.harmless(span.heading()));
         span.exchange().stream()
@@ -75,23 +76,23 @@ final class ContradictionText {
   }
 
   /** A table of some or all of the operations. */
-  static List<String> table(Contradiction found, List<OperationSpan> shown, Paint paint) {
+  static List<String> table(Contradiction contradiction, List<OperationSpan> shown, Paint paint) {
     List<String> lines = new ArrayList<>();
     lines.add(
-        (shown.size() < found.core().size()
+        (shown.size() < contradiction.core().size()
                 ? "part of the smallest contradiction"
                 : "the smallest contradiction")
-            + (found.key() == null ? "" : ", key " + found.key()));
+            + (contradiction.key() == null ? "" : ", key " + contradiction.key()));
     List<List<String>> rows = new ArrayList<>(List.of(HEADINGS));
     // Without times, the indices of the events show what was concurrent.
-    boolean timed = !seconds(found.from()).equals(seconds(found.seenNanos()));
-    shown.forEach(span -> rows.add(row(span, timed)));
+    boolean hasTimes = !seconds(contradiction.from()).equals(seconds(contradiction.seenNanos()));
+    shown.forEach(span -> rows.add(row(span, hasTimes)));
     List<String> table = TextTable.lines(rows);
     lines.add(paint.quiet(INDENT + table.getFirst()));
     for (int i = 0; i < shown.size(); i++) {
       String line = INDENT + table.get(i + 1);
-      boolean refused = found.refused() == shown.get(i).index();
-      lines.add(refused ? paint.refused(line + "   <- fits no order") : line);
+      boolean fitsNoOrder = contradiction.refusedIndex() == shown.get(i).index();
+      lines.add(fitsNoOrder ? paint.refused(line + "   <- fits no order") : line);
     }
     return lines;
   }
@@ -99,28 +100,30 @@ final class ContradictionText {
   /**
    * Explains step by step why no order is legal.
    *
-   * @param timed puts a reason into words
+   * @param reasonFormatter formats a reason
    */
-  static List<String> explained(Contradiction found, Function<Reason, String> timed, int columns) {
+  static List<String> explanation(
+      Contradiction contradiction, Function<Reason, String> reasonFormatter, int columns) {
     List<String> lines = new ArrayList<>(List.of("why no order is legal"));
-    for (Reason sentence : Reasons.in(found.details().explanation().get())) {
-      lines.addAll(WordWrap.hanging(STEP, Paint.harmless(timed.apply(sentence)), columns));
+    for (Reason sentence : Reasons.unwrap(contradiction.details().explanation().get())) {
+      lines.addAll(
+          WordWrap.hanging(STEP_BULLET, Paint.harmless(reasonFormatter.apply(sentence)), columns));
     }
     return lines;
   }
 
-  private static String end(OperationSpan span, boolean timed) {
-    Op ended = span.ended();
+  private static String end(OperationSpan span, boolean hasTimes) {
+    Op ended = span.completion();
     if (ended == null || ended.type() == Op.Type.INFO) {
       return "open";
     }
-    return timed ? seconds(ended.time()) : "op " + ended.index();
+    return hasTimes ? seconds(ended.time()) : "op " + ended.index();
   }
 
-  private static List<String> row(OperationSpan span, boolean timed) {
+  private static List<String> row(OperationSpan span, boolean hasTimes) {
     return List.of(
-        timed ? seconds(span.from()) : "op " + span.index(),
-        end(span, timed),
+        hasTimes ? seconds(span.from()) : "op " + span.index(),
+        end(span, hasTimes),
         Integer.toString(span.process()),
         Paint.harmless(span.node()),
         Paint.harmless(span.call()),

@@ -25,7 +25,7 @@ public final class CoverageText {
 
   private CoverageText() {}
 
-  /** Empty if no operation succeeded. */
+  /** Formats the coverage of a run; empty if no operation succeeded. */
   public static List<String> of(RunReport run) {
     Coverage coverage = run.finished().coverage();
     if (coverage.total().reads() + coverage.total().changes() == 0) {
@@ -64,7 +64,10 @@ public final class CoverageText {
         .collect(Collectors.joining(" · "));
   }
 
-  /** The limits of a verdict; empty with a finding, which stands whatever else was left out. */
+  /**
+   * Lists what the run did not test. Empty if there is a finding, since a finding holds regardless
+   * of what was left out.
+   */
   public static List<String> notTested(RunReport run) {
     List<NotTested> entries = run.finished().coverage().notTested();
     return !run.outcome().findings().isEmpty()
@@ -91,7 +94,7 @@ public final class CoverageText {
     String values =
         ballast.largestBytes() == 0
             ? "only numbers"
-            : "values up to " + BallastLimits.size(ballast.largestBytes());
+            : "values up to " + BallastLimits.formatSize(ballast.largestBytes());
     return String.format(
             Locale.ROOT,
             "ballast: %,d changes, %s · %,d keys read back",
@@ -131,33 +134,34 @@ public final class CoverageText {
     return "reads/changes ok: "
         + (isByNode
             ? coverage.nodes().entrySet().stream()
-                .map(node -> node.getKey() + " " + pair(node.getValue()))
+                .map(node -> node.getKey() + " " + readsAndChanges(node.getValue()))
                 .collect(Collectors.joining(" · "))
-            : pair(coverage.total()));
+            : readsAndChanges(coverage.total()));
   }
 
-  private static String pair(Coverage.Successes successes) {
+  private static String readsAndChanges(Coverage.Successes successes) {
     return String.format(Locale.ROOT, "%,d/%,d", successes.reads(), successes.changes());
   }
 
   private static Optional<String> faults(List<FaultPeriod> all) {
     List<FaultPeriod> proven = all.stream().filter(fault -> fault.proof().proven()).toList();
-    List<FaultPeriod> weak =
+    List<FaultPeriod> weakFaults =
         proven.stream().filter(fault -> !fault.effective() || !fault.observed()).toList();
     if (proven.isEmpty()) {
       return Optional.empty();
     }
     String count =
         "%d of %d faults effective and observed"
-            .formatted(proven.size() - weak.size(), proven.size());
-    return Optional.of(weak.isEmpty() ? count : count + "; " + flaw(weak.getFirst()));
+            .formatted(proven.size() - weakFaults.size(), proven.size());
+    return Optional.of(
+        weakFaults.isEmpty() ? count : count + "; " + describeWeakFault(weakFaults.getFirst()));
   }
 
-  private static String flaw(FaultPeriod fault) {
+  private static String describeWeakFault(FaultPeriod fault) {
     return "not %s at %s: %s"
         .formatted(
             fault.kind(),
             seconds(fault.from()),
-            fault.exposure().missed().or(fault.exposure()::unobserved).orElse(""));
+            fault.exposure().ineffectiveReason().or(fault.exposure()::unobservedReason).orElse(""));
   }
 }

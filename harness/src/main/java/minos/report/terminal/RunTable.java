@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 public final class RunTable {
   private static final List<String> HEADINGS =
       List.of("verdict", "in", "seed", "flaws", "ops", "avail", "p99", "recovery", "path", "why");
-  private static final int WHY_MIN = 12;
+  private static final int REASON_WIDTH_MIN = 12;
 
   private RunTable() {}
 
@@ -38,7 +38,7 @@ public final class RunTable {
     lines.set(0, paint.quiet(lines.getFirst()));
     for (int i = 0; i < runs.size(); i++) {
       String line = shortened(lines.get(i + 1), rows.get(i + 1), columns);
-      lines.set(i + 1, painted(line, runs.get(i), paint));
+      lines.set(i + 1, colourVerdict(line, runs.get(i), paint));
     }
     return lines;
   }
@@ -51,12 +51,12 @@ public final class RunTable {
   }
 
   /** Formats a duration; empty if unknown. */
-  public static String nanos(@Nullable Long nanos) {
+  public static String formatNanos(@Nullable Long nanos) {
     return nanos == null ? "" : Durations.readable(nanos);
   }
 
   /** Formats a share; empty if unknown. */
-  public static String share(@Nullable Double share) {
+  public static String formatShare(@Nullable Double share) {
     return share == null ? "" : FaultImpact.percent(OptionalDouble.of(share));
   }
 
@@ -67,20 +67,21 @@ public final class RunTable {
         run.isReadable() ? Long.toString(run.tested().seed()) : "",
         run.tested().flaws(),
         run.figures().ops() == 0 ? "" : String.format(Locale.ROOT, "%,d", run.figures().ops()),
-        share(run.figures().availability()),
-        nanos(run.figures().p99Nanos()),
-        nanos(run.figures().recoveryNanos()),
+        formatShare(run.figures().availability()),
+        formatNanos(run.figures().p99Nanos()),
+        formatNanos(run.figures().recoveryNanos()),
         run.path(),
         Paint.harmless(run.outcome().reason()).strip());
   }
 
   private static String shortened(String line, List<String> row, int columns) {
-    boolean whole = row.getFirst().equals(RunSummary.UNREADABLE) || row.getLast().isEmpty();
-    int max = Math.max(columns, line.length() - row.getLast().length() + WHY_MIN);
-    return whole || line.length() <= max ? line : line.substring(0, max - 1) + "…";
+    boolean keepsWholeLine =
+        row.getFirst().equals(RunSummary.UNREADABLE) || row.getLast().isEmpty();
+    int max = Math.max(columns, line.length() - row.getLast().length() + REASON_WIDTH_MIN);
+    return keepsWholeLine || line.length() <= max ? line : line.substring(0, max - 1) + "…";
   }
 
-  private static String painted(String line, RunSummary run, Paint paint) {
+  private static String colourVerdict(String line, RunSummary run, Paint paint) {
     String verdict = run.outcome().verdict();
     for (Validity validity : Validity.values()) {
       if (verdict.equals(validity.name().toLowerCase(Locale.ROOT))) {

@@ -27,10 +27,10 @@ public final class StatisticsText {
   /**
    * Formats rate and latencies: {@code 100.4 ops/s · read p50 1.20 ms, p99 8.10 ms · write ...}.
    */
-  static String operations(OperationStatistics figures) {
+  static String operations(OperationStatistics statistics) {
     StringJoiner line =
-        new StringJoiner(" · ").add(String.format(Locale.ROOT, "%,.1f ops/s", figures.rate()));
-    figures
+        new StringJoiner(" · ").add(String.format(Locale.ROOT, "%,.1f ops/s", statistics.rate()));
+    statistics
         .latencies()
         .forEach(
             (f, it) -> line.add(f + " p50 " + readable(it.p50()) + ", p99 " + readable(it.p99())));
@@ -47,7 +47,7 @@ public final class StatisticsText {
       families.computeIfAbsent(fault.family(), family -> new ArrayList<>()).add(fault);
     }
     List<String> lines = new ArrayList<>();
-    families.forEach((family, faults) -> lines.add(family(family, faults, run.availability())));
+    families.forEach((family, faults) -> lines.add(familyLine(family, faults, run.availability())));
     return lines;
   }
 
@@ -83,15 +83,16 @@ public final class StatisticsText {
   public static String allFaults(RunReport run) {
     return run.faultPeriods().isEmpty()
         ? "No fault was injected."
-        : family("Faults", run.faultPeriods(), run.availability());
+        : familyLine("Faults", run.faultPeriods(), run.availability());
   }
 
-  private static String family(String family, List<FaultPeriod> faults, Availability progress) {
+  private static String familyLine(
+      String family, List<FaultPeriod> faults, Availability availability) {
     long proven = faults.stream().filter(fault -> fault.proof().proven()).count();
     long skipped = faults.stream().filter(fault -> !fault.proof().applicable()).count();
     long healed = faults.stream().filter(fault -> fault.proof().healed()).count();
-    List<FaultPeriod> apart = FaultPeriod.merged(faults);
-    long nanos = apart.stream().mapToLong(fault -> fault.to() - fault.from()).sum();
+    List<FaultPeriod> mergedPeriods = FaultPeriod.merged(faults);
+    long nanos = mergedPeriods.stream().mapToLong(fault -> fault.to() - fault.from()).sum();
     return String.format(
         Locale.ROOT,
         "%s: %d requested%s, %d proven, %d healed, active for %s; %s",
@@ -101,22 +102,23 @@ public final class StatisticsText {
         proven,
         healed,
         readable(nanos),
-        recovery(apart, progress));
+        recovery(mergedPeriods, availability));
   }
 
-  private static String recovery(List<FaultPeriod> faults, Availability progress) {
-    long during = 0;
-    long worst = 0;
+  private static String recovery(List<FaultPeriod> faults, Availability availability) {
+    long okDuringFaults = 0;
+    long slowestRecoveryNanos = 0;
     for (FaultPeriod fault : faults) {
-      FaultImpact recovery = progress.impactOf(fault);
-      during += recovery.okDuring();
-      OptionalLong first = recovery.nanosToFirstOk();
-      if (first.isEmpty()) {
-        return String.format(Locale.ROOT, "%,d ops ok meanwhile, no recovery", during);
+      FaultImpact impact = availability.impactOf(fault);
+      okDuringFaults += impact.okDuring();
+      OptionalLong nanosToFirstOk = impact.nanosToFirstOk();
+      if (nanosToFirstOk.isEmpty()) {
+        return String.format(Locale.ROOT, "%,d ops ok meanwhile, no recovery", okDuringFaults);
       }
-      worst = Math.max(worst, first.getAsLong());
+      slowestRecoveryNanos = Math.max(slowestRecoveryNanos, nanosToFirstOk.getAsLong());
     }
-    String time = worst == 0 ? "at once" : "within " + readable(worst);
-    return String.format(Locale.ROOT, "%,d ops ok meanwhile, recovery %s", during, time);
+    String time =
+        slowestRecoveryNanos == 0 ? "at once" : "within " + readable(slowestRecoveryNanos);
+    return String.format(Locale.ROOT, "%,d ops ok meanwhile, recovery %s", okDuringFaults, time);
   }
 }

@@ -29,10 +29,10 @@ public final class TerminalReport {
   private static final String WHERE_TO_FIND_ALL =
       "all are in " + RunReport.COUNTEREXAMPLE + " in the run's folder";
   private static final int LOSSES_MAX = 3;
-  private static final String LABEL = INDENT + "%-7s ";
+  private static final String LABEL_FORMAT = INDENT + "%-7s ";
   private static final int EVENTS_MAX = 16;
   private static final int LANES_MAX = 7;
-  private static final int UNBROKEN = Integer.MAX_VALUE;
+  private static final int UNLIMITED_WIDTH = Integer.MAX_VALUE;
 
   private TerminalReport() {}
 
@@ -46,34 +46,36 @@ public final class TerminalReport {
   public static String of(
       RunReport run, Paint paint, int columns, Optional<String> repeat, boolean isVerbose) {
     List<String> lines = new ArrayList<>();
-    String word = VerdictLine.verdict(run);
+    String headline = VerdictLine.verdict(run);
     lines.add(
-        paint.verdict(run.outcome().validity(), word) + Paint.harmless(VerdictLine.details(run)));
-    lines.addAll(labelled("why", run.proof(), columns));
+        paint.verdict(run.outcome().validity(), headline)
+            + Paint.harmless(VerdictLine.details(run)));
+    lines.addAll(labelled("why", run.mainReasons(), columns));
     lines.addAll(findings(run, columns));
     lines.addAll(knownBug(run));
     run.contradiction()
         .ifPresentOrElse(
-            found -> {
+            contradiction -> {
               lines.add("");
               int width = columns - INDENT.length();
               Stream.concat(
-                      ContradictionText.brief(found, WHERE_TO_FIND_ALL, paint, width).stream(),
-                      faults(run, found, width).stream())
+                      ContradictionText.brief(contradiction, WHERE_TO_FIND_ALL, paint, width)
+                          .stream(),
+                      faults(run, contradiction, width).stream())
                   .forEach(line -> lines.add(INDENT + line));
               lines.add("");
             },
-            () -> story(run).forEach(line -> lines.add(INDENT + line)));
-    lines.addAll(labelled("disk", losses(run), columns));
+            () -> eventTable(run).forEach(line -> lines.add(INDENT + line)));
+    lines.addAll(labelled("disk", powerLossDamage(run), columns));
     lines.addAll(labelled("also", run.doubts(), columns));
     run.undetectedFlaw()
-        .ifPresent(words -> lines.addAll(labelled("flaw", List.of(words), columns)));
+        .ifPresent(message -> lines.addAll(labelled("flaw", List.of(message), columns)));
     run.secondOpinion()
-        .ifPresent(words -> lines.addAll(labelled("checker", List.of(words), columns)));
+        .ifPresent(message -> lines.addAll(labelled("checker", List.of(message), columns)));
     lines.addAll(isVerbose ? details(run, columns) : summary(run, columns));
     lines.addAll(folderAndCommands(run, repeat));
     if (repeat.isPresent()) {
-      lines.addAll(labelled("next", nextCommand(run).stream().toList(), UNBROKEN));
+      lines.addAll(labelled("next", nextCommand(run).stream().toList(), UNLIMITED_WIDTH));
     }
     return lines.stream().map(line -> line + "\n").collect(Collectors.joining());
   }
@@ -105,13 +107,13 @@ public final class TerminalReport {
   private static Optional<String> nextCommand(RunReport run) {
     String minos = MinosCommandName.get();
     if (!run.outcome().findings().isEmpty() && run.info().shrunk().isEmpty()) {
-      return Optional.of(minos + " shrink " + ShellText.word(run.folder()));
+      return Optional.of(minos + " shrink " + ShellText.quote(run.folder()));
     }
     Deployment store = run.test().deployment();
     return run.outcome().validity() == Validity.VALID
             && store.system().equals("exec")
             && !store.world().isRemote()
-        ? Optional.of(minos + " suite store-gate --program " + ShellText.words(store.program()))
+        ? Optional.of(minos + " suite store-gate --program " + ShellText.quoteAll(store.program()))
         : Optional.empty();
   }
 
@@ -123,7 +125,7 @@ public final class TerminalReport {
         .lines()
         .forEach((label, line) -> lines.addAll(labelled(label, List.of(line), columns)));
     if (run.test().roles().areNamed()) {
-      lines.addAll(labelled("roles", List.of(run.test().roles().inWords()), columns));
+      lines.addAll(labelled("roles", List.of(run.test().roles().describe()), columns));
     }
     lines.addAll(labelled("faults", StatisticsText.faults(run), columns));
     lines.addAll(labelled("tested", CoverageText.of(run), columns));
@@ -133,7 +135,7 @@ public final class TerminalReport {
 
   /** Formats a short report, for one of many runs: reasons, folder and command. */
   public static String brief(RunReport run, int columns, boolean isRepeatable) {
-    List<String> lines = new ArrayList<>(labelled("why", run.proof(), columns));
+    List<String> lines = new ArrayList<>(labelled("why", run.mainReasons(), columns));
     lines.addAll(findings(run, columns));
     lines.addAll(knownBug(run));
     lines.addAll(labelled("also", run.doubts(), columns));
@@ -156,30 +158,34 @@ public final class TerminalReport {
   }
 
   private static List<String> folderAndCommands(RunReport run, Optional<String> repeat) {
-    List<String> lines = new ArrayList<>(labelled("folder", List.of(run.folder()), UNBROKEN));
-    lines.addAll(labelled("repeat", repeat.stream().toList(), UNBROKEN));
-    lines.addAll(labelled("logs", StoreFailureTrace.command(run).stream().toList(), UNBROKEN));
+    List<String> lines =
+        new ArrayList<>(labelled("folder", List.of(run.folder()), UNLIMITED_WIDTH));
+    lines.addAll(labelled("repeat", repeat.stream().toList(), UNLIMITED_WIDTH));
+    lines.addAll(
+        labelled("logs", StoreFailureTrace.command(run).stream().toList(), UNLIMITED_WIDTH));
     return lines;
   }
 
   /** Formats the content of {@code counterexample.txt}. */
-  public static String counterexample(RunReport run, Contradiction found) {
+  public static String counterexample(RunReport run, Contradiction contradiction) {
     List<String> lines = new ArrayList<>(List.of(Paint.harmless(VerdictLine.of(run)), ""));
-    Reasons.in(run.verdict().reasons()).forEach(it -> lines.add(Paint.harmless(run.timed(it))));
+    Reasons.unwrap(run.verdict().reasons())
+        .forEach(it -> lines.add(Paint.harmless(run.formatWithTimes(it))));
     lines.add("");
-    lines.addAll(ContradictionText.table(found, found.core(), Paint.NONE));
-    lines.addAll(faults(run, found, UNBROKEN));
+    lines.addAll(ContradictionText.table(contradiction, contradiction.core(), Paint.NONE));
+    lines.addAll(faults(run, contradiction, UNLIMITED_WIDTH));
     lines.add("");
-    lines.addAll(ContradictionText.explained(found, run::timed, UNBROKEN));
-    lines.addAll(ContradictionText.exchanges(found));
+    lines.addAll(
+        ContradictionText.explanation(contradiction, run::formatWithTimes, UNLIMITED_WIDTH));
+    lines.addAll(ContradictionText.exchanges(contradiction));
     lines.addAll(List.of("", "repeat: " + run.info().repeatCommand(run.folder())));
     return lines.stream().map(line -> line + "\n").collect(Collectors.joining());
   }
 
-  /** Formats the limits of a verdict as a list below a heading; empty if there are none. */
-  public static List<String> notTested(String heading, List<String> limits, int columns) {
-    List<String> lines = new ArrayList<>(limits.isEmpty() ? List.of() : List.of(INDENT + heading));
-    limits.forEach(limit ->
+  /** Formats what was not tested as a list below a heading; empty if the list is empty. */
+  public static List<String> notTested(String heading, List<String> entries, int columns) {
+    List<String> lines = new ArrayList<>(entries.isEmpty() ? List.of() : List.of(INDENT + heading));
+    entries.forEach(limit ->
         lines.addAll(WordWrap.hanging(" ".repeat(8) + "- ", Paint.harmless(limit), columns)));
     return lines;
   }
@@ -188,38 +194,39 @@ public final class TerminalReport {
   public static List<String> labelled(String label, List<String> values, int columns) {
     List<String> lines = new ArrayList<>();
     for (String value : values) {
-      String first = LABEL.formatted(lines.isEmpty() ? label : "");
-      lines.addAll(WordWrap.hanging(first, value, columns));
+      String prefix = LABEL_FORMAT.formatted(lines.isEmpty() ? label : "");
+      lines.addAll(WordWrap.hanging(prefix, value, columns));
     }
     return lines;
   }
 
-  private static List<String> faults(RunReport run, Contradiction found, int columns) {
-    List<String> story = story(run);
+  private static List<String> faults(RunReport run, Contradiction contradiction, int columns) {
+    List<String> story = eventTable(run);
     return story.isEmpty()
-        ? WordWrap.of(Paint.harmless(run.timeline().faultsAround(found)), columns)
+        ? WordWrap.of(Paint.harmless(run.timeline().faultsAround(contradiction)), columns)
         : story;
   }
 
-  /** The files that a power loss has changed often show where an fsync is missing. */
-  private static List<String> losses(RunReport run) {
-    List<String> all = Story.of(run, EVENTS_MAX).losses();
+  /** Lists the files that a power loss changed. They often show where an fsync is missing. */
+  private static List<String> powerLossDamage(RunReport run) {
+    List<String> all = Story.of(run, EVENTS_MAX).powerLossNotes();
     Stream<String> more = all.size() > LOSSES_MAX ? Stream.of("more in faults.json") : Stream.of();
     return Stream.concat(all.stream().limit(LOSSES_MAX).map(Paint::harmless), more).toList();
   }
 
-  private static List<String> story(RunReport run) {
+  private static List<String> eventTable(RunReport run) {
     Story story = Story.of(run, EVENTS_MAX);
-    // A single fault is named below a contradiction.
-    boolean tellsMore = run.contradiction().isEmpty() ? story.hasFault() : story.hasSeveralFaults();
-    if (!tellsMore || story.nodes().size() > LANES_MAX) {
+    // Below a contradiction, a single fault is only named and needs no table.
+    boolean needsTable =
+        run.contradiction().isEmpty() ? story.hasFault() : story.hasSeveralFaults();
+    if (!needsTable || story.nodes().size() > LANES_MAX) {
       return List.of();
     }
     List<List<String>> rows = new ArrayList<>();
     rows.add(Stream.of(List.of("at"), story.nodes(), List.of("")).flatMap(List::stream).toList());
     for (Story.Event event : story.events()) {
       String what =
-          Paint.harmless(event.what())
+          Paint.harmless(event.description())
               + (event.kind() == Story.Kind.REFUSED_OPERATION ? "   <- fits no order" : "");
       rows.add(
           Stream.of(List.of(seconds(event.nanos())), event.states(), List.of(what))
@@ -228,7 +235,7 @@ public final class TerminalReport {
     }
     List<String> lines = new ArrayList<>(List.of("what happened"));
     TextTable.lines(rows).forEach(line -> lines.add(INDENT + line.stripTrailing()));
-    story.cut().ifPresent(lines::add);
+    story.omissionNote().ifPresent(lines::add);
     return lines;
   }
 }

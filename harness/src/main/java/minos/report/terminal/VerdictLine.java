@@ -18,7 +18,7 @@ import minos.run.Test;
  * · seed 8123 · 3,012 ops (2,911 ok, 71 fail, 30 info)}.
  */
 public final class VerdictLine {
-  private static final int PROGRAM_MAX = 30;
+  private static final int PROGRAM_CHARS_MAX = 30;
 
   private VerdictLine() {}
 
@@ -27,7 +27,7 @@ public final class VerdictLine {
   }
 
   public static String verdict(RunReport run) {
-    return run.outcome().headline().words();
+    return run.outcome().headline().text();
   }
 
   public static String verdict(Validity validity) {
@@ -36,7 +36,7 @@ public final class VerdictLine {
 
   /** See {@link Headline#of}. */
   public static String verdict(Validity validity, String property) {
-    return Headline.of(validity, property).words();
+    return Headline.of(validity, property).text();
   }
 
   /** The line without its first part, the verdict. */
@@ -53,39 +53,42 @@ public final class VerdictLine {
         test.faults().names().isEmpty()
             ? "no faults"
             : test.faults().names().stream()
-                .map(name -> realName(name, run))
+                .map(name -> injectedFaultName(name, run))
                 .distinct()
                 .collect(Collectors.joining(","));
     return " · %s%s · %s x%s%s · %s · seed %s%s"
         .formatted(
             test.clients().workload(),
             key,
-            run.info().storeName().orElseGet(() -> tested(test.deployment())),
+            run.info().storeName().orElseGet(() -> systemLabel(test.deployment())),
             test.deployment().nodes(),
             flaws,
             faults,
             test.seed(),
-            isNotLoaded(run)
+            isHistoryTooLong(run)
                 ? ""
-                : " · " + OperationCounts.outcomes(ops.ok(), ops.fail(), ops.info()));
+                : " · " + OperationCounts.formatOutcomes(ops.ok(), ops.fail(), ops.info()));
   }
 
   /**
    * Whether the history was too long for the heap, so that its verdict comes from the live check.
    */
-  private static boolean isNotLoaded(RunReport run) {
+  private static boolean isHistoryTooLong(RunReport run) {
     return run.statistics().ops() == 0 && run.outcome().validity() != Validity.UNKNOWN;
   }
 
-  /** The name of a selected fault; {@code kill-one} if {@code kill-leader} never found a leader. */
-  private static String realName(String selected, RunReport run) {
-    Set<String> happened =
+  /**
+   * Returns the name of a selected fault as it was injected: {@code kill-one} if {@code
+   * kill-leader} never found a leader.
+   */
+  private static String injectedFaultName(String selected, RunReport run) {
+    Set<String> injectedKinds =
         run.faultPeriods().stream().map(FaultPeriod::kind).collect(Collectors.toSet());
-    return happened.contains(selected) || !selected.contains("-")
+    return injectedKinds.contains(selected) || !selected.contains("-")
         ? selected
-        : Fault.recorded(selected)
+        : Fault.fromRecordedLabel(selected)
             .map(fault -> fault.withoutLeader().label())
-            .filter(happened::contains)
+            .filter(injectedKinds::contains)
             .orElse(selected);
   }
 
@@ -93,13 +96,15 @@ public final class VerdictLine {
    * The name of the system, with the user's program or store description if there is one: {@code
    * exec db.yaml}.
    */
-  public static String tested(Deployment deployment) {
+  public static String systemLabel(Deployment deployment) {
     String program =
         deployment.program().stream()
             .map(word -> word.substring(word.lastIndexOf('/') + 1))
             .collect(Collectors.joining(" "));
     String shown =
-        program.length() > PROGRAM_MAX ? program.substring(0, PROGRAM_MAX) + "..." : program;
+        program.length() > PROGRAM_CHARS_MAX
+            ? program.substring(0, PROGRAM_CHARS_MAX) + "..."
+            : program;
     return shown.isEmpty() ? deployment.system() : deployment.system() + " " + shown;
   }
 }

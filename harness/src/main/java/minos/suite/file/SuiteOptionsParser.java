@@ -16,12 +16,13 @@ import minos.suite.SuiteCase;
 import minos.yaml.YamlFields;
 
 /**
- * Parses the options of cases in a suite: those of {@code minos run} without their dashes.
+ * Parses the options of cases in a suite, which are the {@code minos run} options without their
+ * dashes.
  *
- * @param names of all options, in the order in which cases show them
- * @param usual the default values
+ * @param names the names of all options, in the order in which cases show them
+ * @param defaultValues the default values
  */
-record SuiteOptionsParser(List<String> names, Map<String, List<String>> usual) {
+record SuiteOptionsParser(List<String> names, Map<String, List<String>> defaultValues) {
   private static final String FAULTS = "faults";
   private static final String SCRIPT = "fault-script";
   private static final String EXPECT = "expect";
@@ -31,7 +32,7 @@ record SuiteOptionsParser(List<String> names, Map<String, List<String>> usual) {
   private static final String INCLUDE = "include";
 
   /** The options that come first, in this order, which the names of cases depend on. */
-  private static final List<String> FIRST =
+  private static final List<String> LEADING_OPTIONS =
       List.of(
           SuiteCase.SYSTEM,
           SuiteCase.WORKLOAD,
@@ -63,61 +64,61 @@ record SuiteOptionsParser(List<String> names, Map<String, List<String>> usual) {
 
   static SuiteOptionsParser of(YamlFields root, SuiteParser.Options options) {
     List<String> names =
-        Stream.concat(FIRST.stream(), options.names().stream()).distinct().toList();
+        Stream.concat(LEADING_OPTIONS.stream(), options.names().stream()).distinct().toList();
     Map<String, List<String>> values = new LinkedHashMap<>();
     SuiteOptionsParser parser = new SuiteOptionsParser(names, values);
-    options.usual().forEach((option, value) -> values.put(option, List.of(value)));
-    for (YamlFields defaults : root.parts("defaults")) {
+    options.defaults().forEach((option, value) -> values.put(option, List.of(value)));
+    for (YamlFields defaults : root.sections("defaults")) {
       defaults.requireKnownKeys(names);
-      values.putAll(parser.given(defaults));
+      values.putAll(parser.explicitOptions(defaults));
     }
     return parser;
   }
 
   /** Parses a scenario into one case for each of its seeds. */
-  List<SuiteCase> scenario(YamlFields part, String suite) {
-    part.requireKnownKeys(with("name", EXPECT, ATTEMPTS, IF_AVAILABLE));
-    String name = part.required("name", "'stale reads of a deposed leader'");
-    Map<String, List<String>> values = all(given(part));
+  List<SuiteCase> scenario(YamlFields section, String suite) {
+    section.requireKnownKeys(optionNamesPlus("name", EXPECT, ATTEMPTS, IF_AVAILABLE));
+    String name = section.required("name", "'stale reads of a deposed leader'");
+    Map<String, List<String>> values = withDefaults(explicitOptions(section));
     for (Map.Entry<String, List<String>> option : values.entrySet()) {
       if (option.getValue().size() > 1 && !option.getKey().equals(SuiteCase.SEED)) {
-        throw part.error(
+        throw section.error(
             option.getKey(), "has several values; keep one, or make the scenario a matrix");
       }
     }
     List<SuiteCase> cases = new ArrayList<>();
-    for (Map<String, String> options : blockOf(part, values).combinations()) {
+    for (Map<String, String> options : baseMatrix(section, values).combinations()) {
       cases.add(
           new SuiteCase(
                   suite,
                   name + " [seed " + options.get(SuiteCase.SEED) + "]",
                   options,
-                  expectation(part),
-                  part.flag(IF_AVAILABLE),
-                  part.place())
-              .withAttempts(attempts(part)));
+                  expectation(section),
+                  section.flag(IF_AVAILABLE),
+                  section.place())
+              .withAttempts(attempts(section)));
     }
     return cases;
   }
 
-  CaseMatrix block(YamlFields part) {
-    part.requireKnownKeys(with(EXPECT, IF_AVAILABLE, EXCLUDE, INCLUDE));
-    Map<String, List<String>> values = all(given(part));
-    CaseMatrix plain = blockOf(part, values);
+  CaseMatrix parseMatrix(YamlFields section) {
+    section.requireKnownKeys(optionNamesPlus(EXPECT, IF_AVAILABLE, EXCLUDE, INCLUDE));
+    Map<String, List<String>> values = withDefaults(explicitOptions(section));
+    CaseMatrix base = baseMatrix(section, values);
     List<Map<String, List<String>>> excludes = new ArrayList<>();
-    for (YamlFields exclude : part.parts(EXCLUDE)) {
+    for (YamlFields exclude : section.sections(EXCLUDE)) {
       exclude.requireKnownKeys(names);
       excludes.add(parseExclusion(exclude, values));
     }
     List<Map<String, List<String>>> includes = new ArrayList<>();
-    for (YamlFields include : part.parts(INCLUDE)) {
+    for (YamlFields include : section.sections(INCLUDE)) {
       include.requireKnownKeys(names);
       Map<String, List<String>> more = firstValues(values);
-      more.putAll(given(include));
+      more.putAll(explicitOptions(include));
       includes.add(ordered(more));
     }
     return new CaseMatrix(
-        values, excludes, includes, plain.expects(), plain.ifAvailable(), plain.where());
+        values, excludes, includes, base.expectation(), base.ifAvailable(), base.location());
   }
 
   /**
@@ -126,30 +127,35 @@ record SuiteOptionsParser(List<String> names, Map<String, List<String>> usual) {
    */
   private Map<String, List<String>> parseExclusion(
       YamlFields exclude, Map<String, List<String>> values) {
-    Map<String, List<String>> given = given(exclude);
-    for (Map.Entry<String, List<String>> option : given.entrySet()) {
-      List<String> here = values.getOrDefault(option.getKey(), List.of());
+    Map<String, List<String>> explicitOptions = explicitOptions(exclude);
+    for (Map.Entry<String, List<String>> option : explicitOptions.entrySet()) {
+      List<String> matrixValues = values.getOrDefault(option.getKey(), List.of());
       for (String value : option.getValue()) {
-        if (!here.contains(value)) {
+        if (!matrixValues.contains(value)) {
           throw exclude.error(
               option.getKey(),
               "is '%s', which is not a value in this matrix; it has: %s"
-                  .formatted(value, String.join("; ", here)));
+                  .formatted(value, String.join("; ", matrixValues)));
         }
       }
     }
-    return given;
+    return explicitOptions;
   }
 
-  private CaseMatrix blockOf(YamlFields part, Map<String, List<String>> values) {
+  private CaseMatrix baseMatrix(YamlFields section, Map<String, List<String>> values) {
     return new CaseMatrix(
-        values, List.of(), List.of(), expectation(part), part.flag(IF_AVAILABLE), part.place());
+        values,
+        List.of(),
+        List.of(),
+        expectation(section),
+        section.flag(IF_AVAILABLE),
+        section.place());
   }
 
-  private Map<String, List<String>> all(Map<String, List<String>> given) {
-    Map<String, List<String>> values = new LinkedHashMap<>(usual);
-    values.putAll(given);
-    if (given.containsKey(SCRIPT)) {
+  private Map<String, List<String>> withDefaults(Map<String, List<String>> explicitOptions) {
+    Map<String, List<String>> values = new LinkedHashMap<>(defaultValues);
+    values.putAll(explicitOptions);
+    if (explicitOptions.containsKey(SCRIPT)) {
       values.remove(FAULTS);
     }
     return ordered(values);
@@ -168,25 +174,26 @@ record SuiteOptionsParser(List<String> names, Map<String, List<String>> usual) {
     return new LinkedHashMap<>(ordered);
   }
 
-  private Map<String, List<String>> given(YamlFields part) {
-    Map<String, List<String>> given = new LinkedHashMap<>();
-    for (String option : part.keys()) {
+  private Map<String, List<String>> explicitOptions(YamlFields section) {
+    Map<String, List<String>> explicitOptions = new LinkedHashMap<>();
+    for (String option : section.keys()) {
       if (!names.contains(option)) {
         continue;
       }
-      List<String> texts = part.texts(option);
+      List<String> texts = section.strings(option);
       if (option.equals(SuiteCase.SEED)) {
-        given.put(option, seeds(part, texts));
+        explicitOptions.put(option, seeds(section, texts));
       } else if (option.equals(SCRIPT)) {
-        given.put(option, texts.stream().map(file -> resolve(part.file(), file)).toList());
+        explicitOptions.put(
+            option, texts.stream().map(file -> resolve(section.file(), file)).toList());
       } else {
-        given.put(option, texts);
+        explicitOptions.put(option, texts);
       }
     }
-    return given;
+    return explicitOptions;
   }
 
-  private static List<String> seeds(YamlFields part, List<String> texts) {
+  private static List<String> seeds(YamlFields section, List<String> texts) {
     List<String> seeds = new ArrayList<>();
     for (String text : texts) {
       Matcher range = RANGE.matcher(text);
@@ -194,7 +201,7 @@ record SuiteOptionsParser(List<String> names, Map<String, List<String>> usual) {
         long first = Long.parseLong(range.group(1));
         long last = Long.parseLong(range.group(2));
         if (last < first || last - first >= SEEDS_MAX) {
-          throw part.error(
+          throw section.error(
               SuiteCase.SEED,
               "is %s; expected a range from the lower to the higher seed, with at most %s seeds"
                   .formatted(text, SEEDS_MAX));
@@ -203,7 +210,7 @@ record SuiteOptionsParser(List<String> names, Map<String, List<String>> usual) {
       } else if (text.matches("-?\\d{1,18}")) {
         seeds.add(text);
       } else {
-        throw part.error(
+        throw section.error(
             SuiteCase.SEED,
             "is '" + text + "'; expected a number, a range such as 1..20, or a list of both");
       }
@@ -211,19 +218,20 @@ record SuiteOptionsParser(List<String> names, Map<String, List<String>> usual) {
     return seeds;
   }
 
-  private static SuiteCase.Expectation expectation(YamlFields part) {
+  private static SuiteCase.Expectation expectation(YamlFields section) {
     return SuiteCase.Expectation.valueOf(
-        part.matching(EXPECT, "valid|invalid", "expected valid, or invalid for a planted flaw")
+        section
+            .matching(EXPECT, "valid|invalid", "expected valid, or invalid for a planted flaw")
             .orElse("valid")
             .toUpperCase(Locale.ROOT));
   }
 
-  private static int attempts(YamlFields part) {
+  private static int attempts(YamlFields section) {
     return Integer.parseInt(
-        part.matching(ATTEMPTS, "[1-9]\\d?", "expected a number from 1 to 99").orElse("1"));
+        section.matching(ATTEMPTS, "[1-9]\\d?", "expected a number from 1 to 99").orElse("1"));
   }
 
-  private List<String> with(String... more) {
+  private List<String> optionNamesPlus(String... more) {
     return Stream.concat(names.stream(), Stream.of(more)).toList();
   }
 

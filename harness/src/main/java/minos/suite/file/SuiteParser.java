@@ -21,7 +21,7 @@ import minos.yaml.YamlNode;
 import minos.yaml.YamlParser;
 
 /** Parses a suite file. Does not check the values of options, which {@code minos run} does. */
-public record SuiteParser(Options options, FileReader neighbours) {
+public record SuiteParser(Options options, FileReader includeReader) {
   private static final String ALSO = "also";
   private static final String MUST_RUN = "must-run";
   private static final List<String> KEYS =
@@ -44,13 +44,15 @@ public record SuiteParser(Options options, FileReader neighbours) {
   /**
    * The options that cases can have, without their dashes.
    *
-   * @param usual default values
+   * @param defaults default values
    */
-  public record Options(List<String> names, Map<String, String> usual) {}
+  public record Options(List<String> names, Map<String, String> defaults) {}
 
   /** Reads a file that a suite includes. */
   public interface FileReader {
     /**
+     * Returns the content of a file.
+     *
      * @throws IOException with the reason as its message
      */
     String read(String file) throws IOException;
@@ -58,30 +60,33 @@ public record SuiteParser(Options options, FileReader neighbours) {
 
   /** The cases and quarantines of one file. */
   private record Content(
-      List<SuiteCase> scenarios, List<CaseMatrix> blocks, List<Quarantine> quarantine) {}
+      List<SuiteCase> scenarios, List<CaseMatrix> matrices, List<Quarantine> quarantine) {}
 
   /**
-   * @param file the name in error messages
+   * Parses a suite and the files that it includes.
+   *
+   * @param file the file name for error messages
    */
   public Suite read(String file, String text) {
     YamlFields root = root(file, text);
     String name = root.required("suite", "nightly");
     root.matching("suite", "[A-Za-z0-9_-]+", "use only letters, digits, - and _");
-    Content own = content(root, name);
+    Content mainContent = content(root, name);
     List<Content> all =
         Stream.concat(
-                root.texts(ALSO).stream().map(other -> also(root, name, other)), Stream.of(own))
+                root.strings(ALSO).stream().map(other -> parseIncluded(root, name, other)),
+                Stream.of(mainContent))
             .toList();
     List<SuiteCase> scenarios = all.stream().flatMap(it -> it.scenarios.stream()).toList();
-    List<CaseMatrix> blocks = all.stream().flatMap(it -> it.blocks.stream()).toList();
-    if (scenarios.isEmpty() && blocks.isEmpty()) {
+    List<CaseMatrix> matrices = all.stream().flatMap(it -> it.matrices.stream()).toList();
+    if (scenarios.isEmpty() && matrices.isEmpty()) {
       throw new MalformedYamlException(
           file, 1, "nothing to run; add scenarios, a matrix, or another suite under 'also'");
     }
     return new Suite(
         name,
         scenarios,
-        blocks,
+        matrices,
         duration(root, "budget"),
         mustRun(root),
         root.matching("retries", "0{0,2}\\d|0?10", "expected a number from 0 to 10")
@@ -106,10 +111,10 @@ public record SuiteParser(Options options, FileReader neighbours) {
     return root;
   }
 
-  private Content also(YamlFields root, String suite, String other) {
+  private Content parseIncluded(YamlFields root, String suite, String other) {
     String file = SuiteOptionsParser.resolve(root.file(), other);
     try {
-      YamlFields content = root(file, neighbours.read(file));
+      YamlFields content = root(file, includeReader.read(file));
       if (content.has(ALSO)) {
         throw content.error(
             ALSO,
@@ -124,21 +129,22 @@ public record SuiteParser(Options options, FileReader neighbours) {
   private Content content(YamlFields root, String suite) {
     SuiteOptionsParser parser = SuiteOptionsParser.of(root, options);
     List<SuiteCase> scenarios = new ArrayList<>();
-    root.parts("scenarios").forEach(part -> scenarios.addAll(parser.scenario(part, suite)));
-    List<CaseMatrix> blocks = new ArrayList<>();
-    for (YamlFields part : root.parts("matrix")) {
-      CaseMatrix block = parser.block(part);
-      if (CaseMatrix.size(block.options()) > CASES_MAX) {
-        throw part.error(
+    root.sections("scenarios")
+        .forEach(section -> scenarios.addAll(parser.scenario(section, suite)));
+    List<CaseMatrix> matrices = new ArrayList<>();
+    for (YamlFields section : root.sections("matrix")) {
+      CaseMatrix matrix = parser.parseMatrix(section);
+      if (CaseMatrix.size(matrix.options()) > CASES_MAX) {
+        throw section.error(
             "the matrix has more than " + CASES_MAX + " runs; use fewer seeds or values");
       }
-      blocks.add(block);
+      matrices.add(matrix);
     }
-    return new Content(scenarios, blocks, Quarantine.inSuite(root));
+    return new Content(scenarios, matrices, Quarantine.inSuite(root));
   }
 
   private static Optional<Duration> duration(YamlFields root, String key) {
-    Optional<String> text = root.text(key);
+    Optional<String> text = root.string(key);
     try {
       return text.map(Durations::parse);
     } catch (IllegalArgumentException e) {
@@ -154,34 +160,36 @@ public record SuiteParser(Options options, FileReader neighbours) {
     if (root.node(MUST_RUN).orElseThrow() instanceof YamlNode.Scalar) {
       return new RequiredCases(shareOfCases(root, MUST_RUN), List.of());
     }
-    YamlFields part = root.firstPart(MUST_RUN);
-    part.requireKnownKeys("share", "cases");
-    return new RequiredCases(shareOfCases(part, "share"), part.texts("cases"));
+    YamlFields section = root.firstSection(MUST_RUN);
+    section.requireKnownKeys("share", "cases");
+    return new RequiredCases(shareOfCases(section, "share"), section.strings("cases"));
   }
 
-  /** 0 if the key is missing: if cases are named, no others have to run. */
-  private static double shareOfCases(YamlFields part, String key) {
-    return part.matching(key, "(100|\\d{1,2})%", "expected a share from 0% to 100%, such as 80%")
+  /** Returns 0 if the key is missing, so that only the named cases have to run. */
+  private static double shareOfCases(YamlFields section, String key) {
+    return section
+        .matching(key, "(100|\\d{1,2})%", "expected a share from 0% to 100%, such as 80%")
         .map(SuiteParser::fraction)
         .orElse(0.0);
   }
 
   private static Tolerance tolerance(YamlFields root) {
-    Tolerance usual = Tolerance.DEFAULT;
-    if (root.parts("tolerance").isEmpty()) {
-      return usual;
+    Tolerance defaults = Tolerance.DEFAULT;
+    if (root.sections("tolerance").isEmpty()) {
+      return defaults;
     }
-    YamlFields part = root.firstPart("tolerance");
-    part.requireKnownKeys("availability", "recovery", "p99", "check");
+    YamlFields section = root.firstSection("tolerance");
+    section.requireKnownKeys("availability", "recovery", "p99", "check");
     return new Tolerance(
-        share(part, "availability").orElse(usual.availability()),
-        share(part, "recovery").orElse(usual.recovery()),
-        share(part, "p99").orElse(usual.p99()),
-        share(part, "check").orElse(usual.check()));
+        share(section, "availability").orElse(defaults.availability()),
+        share(section, "recovery").orElse(defaults.recovery()),
+        share(section, "p99").orElse(defaults.p99()),
+        share(section, "check").orElse(defaults.check()));
   }
 
-  private static Optional<Double> share(YamlFields part, String key) {
-    return part.matching(key, "\\d{1,5}%", "expected a share, such as 50%")
+  private static Optional<Double> share(YamlFields section, String key) {
+    return section
+        .matching(key, "\\d{1,5}%", "expected a share, such as 50%")
         .map(SuiteParser::fraction);
   }
 

@@ -3,7 +3,7 @@ package minos.suite.finding;
 import java.util.Locale;
 import minos.hunt.ConfidenceInterval;
 
-/** How many of some runs have shown a finding. */
+/** The number of runs that had a finding, out of a total. */
 public record FailureRate(int failed, int runs) {
   public static final FailureRate NONE = new FailureRate(0, 0);
 
@@ -17,9 +17,12 @@ public record FailureRate(int failed, int runs) {
     return new FailureRate(failed + more.failed, runs + more.runs);
   }
 
-  /** So many runs in a row pass with at most this chance while the bug is there. */
-  public long passesToRuleOut(double doubt) {
-    return ConfidenceInterval.of(failed, runs).missesToRuleOut(doubt);
+  /**
+   * Returns how many runs in a row must pass to rule the bug out. While the bug exists, such a
+   * streak has at most the given probability.
+   */
+  public long passesToRuleOut(double errorProbability) {
+    return ConfidenceInterval.of(failed, runs).missesToRuleOut(errorProbability);
   }
 
   public String inWords() {

@@ -11,11 +11,13 @@ public record FindingHistory(List<Entry> nights) {
   public static final FindingHistory EMPTY = new FindingHistory(List.of());
 
   /**
-   * @param cases those of the suite that could have shown it
-   * @param replays of its scenario
+   * The results for the finding in one night.
+   *
+   * @param cases the rate among the suite's cases that could have revealed the finding
+   * @param replays the rate among the replays of its scenario
    */
   public record Entry(Night night, FindingStatus status, FailureRate cases, FailureRate replays) {
-    public FailureRate all() {
+    public FailureRate totalRate() {
       return cases.plus(replays);
     }
   }
@@ -24,7 +26,7 @@ public record FindingHistory(List<Entry> nights) {
     return nights.isEmpty() ? FindingStatus.NEW : nights.getLast().status();
   }
 
-  /** The status after one more night in which it shows. */
+  /** The status that the finding gets if it occurs in the next night. */
   public FindingStatus statusIfSeen() {
     if (nights.isEmpty()) {
       return FindingStatus.NEW;
@@ -32,7 +34,7 @@ public record FindingHistory(List<Entry> nights) {
     return status() == FindingStatus.GONE ? FindingStatus.RETURNED : FindingStatus.KNOWN;
   }
 
-  public FindingHistory and(Entry latest) {
+  public FindingHistory plus(Entry latest) {
     return new FindingHistory(Night.append(nights, latest));
   }
 
@@ -41,18 +43,18 @@ public record FindingHistory(List<Entry> nights) {
         nights.stream().filter(it -> !it.night().started().equals(night.started())).toList());
   }
 
-  /** The nights from its latest appearance to its latest failure. */
+  /** The nights from when the finding was last new or returned, up to its latest failure. */
   public FindingHistory whileFailing() {
     int first = Math.max(0, lastIndexOf(it -> it.status().hasAppeared()));
     return new FindingHistory(
-        nights.subList(Math.min(first, lastFailure() + 1), lastFailure() + 1));
+        nights.subList(Math.min(first, lastFailureIndex() + 1), lastFailureIndex() + 1));
   }
 
   public FindingHistory sinceLastFailure() {
-    return new FindingHistory(nights.subList(lastFailure() + 1, nights.size()));
+    return new FindingHistory(nights.subList(lastFailureIndex() + 1, nights.size()));
   }
 
-  /** The latest night that found it gone. */
+  /** The latest night in which the finding was declared gone. */
   public Optional<Night> lastGone() {
     return nights.reversed().stream()
         .filter(it -> it.status() == FindingStatus.GONE)
@@ -60,12 +62,12 @@ public record FindingHistory(List<Entry> nights) {
         .map(Entry::night);
   }
 
-  public FailureRate sum(Function<Entry, FailureRate> part) {
-    return nights.stream().map(part).reduce(FailureRate.NONE, FailureRate::plus);
+  public FailureRate sum(Function<Entry, FailureRate> rateOf) {
+    return nights.stream().map(rateOf).reduce(FailureRate.NONE, FailureRate::plus);
   }
 
-  private int lastFailure() {
-    return lastIndexOf(it -> it.all().failed() > 0);
+  private int lastFailureIndex() {
+    return lastIndexOf(it -> it.totalRate().failed() > 0);
   }
 
   private int lastIndexOf(Predicate<Entry> wanted) {

@@ -9,17 +9,18 @@ import minos.outcome.stack.Signature;
 /**
  * The identity of a finding.
  *
- * @param trigger the weakest {@linkplain minos.fault.FaultGroups groups of faults} that show it,
- *     sorted; empty if the symptom needs none, or until shrinking has found them
+ * @param trigger the weakest {@linkplain minos.fault.FaultGroups groups of faults} that reproduce
+ *     the finding, sorted; empty if the symptom needs no trigger, or until shrinking has found the
+ *     groups
  */
 public record FindingKey(Symptom symptom, Optional<List<String>> trigger) {
 
-  /** Whether shrinking will give it another identity. */
+  /** Whether this key will change once shrinking has found the trigger. */
   public boolean isProvisional() {
     return symptom.needsTrigger() && trigger.isEmpty();
   }
 
-  /** That of a crash is the one that its run prints. */
+  /** The fingerprint of the finding. For a crash, it equals the fingerprint that the run prints. */
   public String fingerprint() {
     return trigger
         .map(groups -> new Signature(symptom.signature().fingerprint(), groups))
@@ -27,12 +28,12 @@ public record FindingKey(Symptom symptom, Optional<List<String>> trigger) {
         .fingerprint();
   }
 
-  /** The fingerprint if another store has the same finding, and had it first. */
+  /** A fingerprint that includes the store, for use if another store had the same finding first. */
   public String fingerprintWithStore() {
     return new Signature(fingerprint(), List.of(symptom.store())).fingerprint();
   }
 
-  /** Such as {@code missing write after power-loss}. */
+  /** Describes the finding: {@code missing write after power-loss}. */
   public String inWords() {
     return symptom.inWords()
         + trigger
@@ -41,7 +42,7 @@ public record FindingKey(Symptom symptom, Optional<List<String>> trigger) {
                     ? " without a fault"
                     : " after "
                         + groups.stream()
-                            .map(FaultGroups::inWords)
+                            .map(FaultGroups::displayName)
                             .collect(Collectors.joining(" + ")))
             .orElse(isProvisional() ? ", trigger unknown" : "");
   }

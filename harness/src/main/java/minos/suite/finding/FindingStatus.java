@@ -2,14 +2,14 @@ package minos.suite.finding;
 
 import java.util.Locale;
 
-/** What a night says of a finding, in the order of reports. */
+/** The status of a finding after a night. Reports list findings in this order. */
 public enum FindingStatus {
   NEW,
   RETURNED,
   GONE,
   KNOWN;
 
-  /** Whether the bug was not there in the night before. */
+  /** Whether the bug is new or has returned since the previous night. */
   public boolean hasAppeared() {
     return this == NEW || this == RETURNED;
   }

@@ -9,9 +9,10 @@ import minos.quarantine.Quarantine;
 /**
  * The part of a suite's report that is about findings.
  *
- * @param quarantine the entries of the suite and of its stores
- * @param folder as in {@code --findings}
- * @param findings those that are open, or gone since this night; the news first
+ * @param quarantine the quarantine entries of the suite and of its stores
+ * @param folder the value of {@code --findings}
+ * @param findings the findings that are open or were declared gone in this night; status changes
+ *     come first
  * @param warnings sentences that do not change the verdict
  */
 public record FindingSummary(
@@ -22,7 +23,9 @@ public record FindingSummary(
     List<String> warnings) {
   public static final FindingSummary NONE = of(Optional.empty(), List.of());
 
-  /** That of a suite whose failures have not been compared with earlier ones yet. */
+  /**
+   * Creates the summary of a suite whose failures have not been compared with earlier findings yet.
+   */
   public static FindingSummary of(Optional<String> commit, List<Quarantine> quarantine) {
     return new FindingSummary(commit, quarantine, Optional.empty(), List.of(), List.of());
   }
@@ -31,7 +34,7 @@ public record FindingSummary(
     return findings.stream().filter(it -> it.fingerprint().equals(fingerprint)).findFirst();
   }
 
-  /** What the quarantines of findings cost, in a line for each. */
+  /** Describes what goes untested because of quarantined findings, in one line per finding. */
   public List<String> notTested(String store) {
     return findings.stream()
         .filter(it ->
@@ -53,7 +56,7 @@ public record FindingSummary(
                 finding.example().triggers().stream()
                     .map(groups ->
                         groups.stream()
-                            .map(FaultGroups::inWords)
+                            .map(FaultGroups::displayName)
                             .collect(Collectors.joining(" together with ")))
                     .collect(Collectors.joining(", ")),
                 finding.fingerprint());

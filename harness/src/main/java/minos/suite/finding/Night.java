@@ -10,12 +10,12 @@ import java.util.stream.Stream;
 /**
  * One run of a suite, with all its shards.
  *
- * @param commit of the store; empty outside a repository
+ * @param commit the commit of the store under test; empty outside a repository
  */
 public record Night(Instant started, Optional<String> commit) {
 
   /** How many nights are remembered, for each finding and for each store. */
-  static final int KEPT = 60;
+  static final int NIGHTS_KEPT = 60;
 
   public LocalDate date() {
     return LocalDate.ofInstant(started, ZoneOffset.UTC);
@@ -24,7 +24,7 @@ public record Night(Instant started, Optional<String> commit) {
   /** Adds to a list of nights, and drops the oldest. */
   static <T> List<T> append(List<T> earlier, T latest) {
     return Stream.concat(earlier.stream(), Stream.of(latest))
-        .skip(Math.max(0, earlier.size() + 1 - KEPT))
+        .skip(Math.max(0, earlier.size() + 1 - NIGHTS_KEPT))
         .toList();
   }
 }

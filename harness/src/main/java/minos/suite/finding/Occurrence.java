@@ -9,73 +9,74 @@ import minos.fault.FaultGroups;
 import minos.results.Scenario;
 
 /**
- * A finding as one run has shown it.
+ * A finding as it occurred in one run.
  *
- * @param why a sentence, which may quote a server
- * @param faults the groups of the faults before it, or of those that shrinking has left
- * @param isMinimal whether it did not show with fewer or weaker groups
- * @param alsoAfter other groups, each of which made its scenario fail when it was shrunk
+ * @param reason a sentence, which may quote a server
+ * @param faultGroups the groups of the faults before the failure, or of the faults that remain
+ *     after shrinking
+ * @param isMinimal whether the failure did not occur with fewer or weaker groups
+ * @param otherTriggers other fault groups, each of which made the scenario fail during shrinking
  */
 public record Occurrence(
     Symptom symptom,
-    String why,
-    List<String> faults,
+    String reason,
+    List<String> faultGroups,
     boolean isMinimal,
-    List<String> alsoAfter,
+    List<String> otherTriggers,
     Optional<Scenario> scenario) {
 
-  /** Creates one that was not shrunk. */
-  public Occurrence(Symptom symptom, String why, List<String> faults) {
-    this(symptom, why, faults, false, List.of(), Optional.empty());
+  /** Creates an occurrence that has not been shrunk. */
+  public Occurrence(Symptom symptom, String reason, List<String> faultGroups) {
+    this(symptom, reason, faultGroups, false, List.of(), Optional.empty());
   }
 
-  /** Each set of groups that is known to show it. */
+  /** All sets of fault groups that are known to reproduce the finding. */
   public List<List<String>> triggers() {
-    return Stream.concat(key().trigger().stream(), alsoAfter.stream().map(List::of)).toList();
+    return Stream.concat(key().trigger().stream(), otherTriggers.stream().map(List::of)).toList();
   }
 
-  /** Such as {@code missing write after network faults, or kill}. */
+  /** Describes the occurrence: {@code missing write after network faults, or kill}. */
   public String inWords() {
     return key().inWords()
-        + alsoAfter.stream()
-            .map(it -> ", or " + FaultGroups.inWords(it))
+        + otherTriggers.stream()
+            .map(it -> ", or " + FaultGroups.displayName(it))
             .collect(Collectors.joining());
   }
 
   public Occurrence withoutOtherTriggers(Predicate<String> unwanted) {
     return new Occurrence(
         symptom,
-        why,
-        faults,
+        reason,
+        faultGroups,
         isMinimal,
-        alsoAfter.stream().filter(unwanted.negate()).toList(),
+        otherTriggers.stream().filter(unwanted.negate()).toList(),
         scenario);
   }
 
-  public Occurrence withWhy(String other) {
-    return new Occurrence(symptom, other, faults, isMinimal, alsoAfter, scenario);
+  public Occurrence withReason(String other) {
+    return new Occurrence(symptom, other, faultGroups, isMinimal, otherTriggers, scenario);
   }
 
   public FindingKey key() {
     return new FindingKey(
-        symptom, isMinimal && symptom.needsTrigger() ? Optional.of(faults) : Optional.empty());
+        symptom, isMinimal && symptom.needsTrigger() ? Optional.of(faultGroups) : Optional.empty());
   }
 
-  /** Its groups of faults, and the weaker ones that they include. */
+  /** The fault groups of this occurrence, and the weaker groups that they include. */
   public List<String> possibleCauses() {
-    return faults.stream()
+    return faultGroups.stream()
         .flatMap(group -> FaultGroups.withWeaker(group).stream())
         .distinct()
         .sorted()
         .toList();
   }
 
-  /** How often its scenario failed when it was shrunk. */
+  /** How often the scenario failed during shrinking. */
   public FailureRate scenarioRate() {
-    return scenario.map(it -> new FailureRate(it.failed(), it.runs())).orElse(FailureRate.NONE);
+    return scenario.map(it -> new FailureRate(it.failedRuns(), it.runs())).orElse(FailureRate.NONE);
   }
 
   public Occurrence with(Optional<Scenario> other) {
-    return new Occurrence(symptom, why, faults, isMinimal, alsoAfter, other);
+    return new Occurrence(symptom, reason, faultGroups, isMinimal, otherTriggers, other);
   }
 }

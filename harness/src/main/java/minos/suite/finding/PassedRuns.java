@@ -9,18 +9,20 @@ import minos.fault.FaultGroups;
  * The valid runs of a store in one night. They tell which commits were free of a bug that is found
  * later.
  *
- * @param byFaults how many of them had each group of faults
+ * @param countsByFaultGroup how many of them had each group of faults
  * @param reached how often they reached each {@link minos.fault.Situation}, by its label
  */
 public record PassedRuns(
     Night night,
     String store,
-    int all,
-    Map<String, Integer> byFaults,
+    int total,
+    Map<String, Integer> countsByFaultGroup,
     Map<String, Integer> reached) {
 
   /**
-   * @param runs the groups of faults of each
+   * Counts the valid runs of a night.
+   *
+   * @param runs the fault groups of each run
    */
   public static PassedRuns of(Night night, String store, List<List<String>> runs) {
     Map<String, Integer> counts = new TreeMap<>();
@@ -34,11 +36,14 @@ public record PassedRuns(
   }
 
   public PassedRuns withReached(Map<String, Integer> counts) {
-    return new PassedRuns(night, store, all, byFaults, counts);
+    return new PassedRuns(night, store, total, countsByFaultGroup, counts);
   }
 
-  /** How many had the rarest of some groups. */
-  public int with(List<String> groups) {
-    return groups.stream().mapToInt(group -> byFaults.getOrDefault(group, 0)).min().orElse(all);
+  /** The number of runs that had the rarest of the given groups; all runs if no group is given. */
+  public int countWithFaults(List<String> groups) {
+    return groups.stream()
+        .mapToInt(group -> countsByFaultGroup.getOrDefault(group, 0))
+        .min()
+        .orElse(total);
   }
 }

@@ -6,39 +6,40 @@ import minos.outcome.Finding;
 import minos.outcome.stack.Signature;
 
 /**
- * How a bug shows in a store, whatever the seed and the workload.
+ * How a bug manifests in a store, independent of seed and workload.
  *
  * @param needsTrigger whether many bugs look like this, so that only their faults tell them apart;
- *     not so for a crash with a stack trace
+ *     false for a crash with a stack trace
  */
 public record Symptom(String store, Finding.Kind kind, Signature signature, boolean needsTrigger) {
 
   public static Symptom of(Finding finding, String store, String workload) {
     Signature signature = finding.symptomClass();
-    if (signature.reason().equals(CheckFindings.UNNAMED)) {
-      signature = new Signature(CheckFindings.UNNAMED + " in " + workload, List.of());
+    if (signature.reason().equals(CheckFindings.DEFAULT_ANOMALY)) {
+      signature = new Signature(CheckFindings.DEFAULT_ANOMALY + " in " + workload, List.of());
     }
-    boolean needsTrigger = finding.kind() == Finding.Kind.CONTRADICTION || !finding.isIdentified();
+    boolean needsTrigger =
+        finding.kind() == Finding.Kind.CONTRADICTION || !finding.hasSpecificSignature();
     return new Symptom(store, finding.kind(), signature, needsTrigger);
   }
 
   /**
-   * Equality, except that a thread may happen to wait beside those of a deadlock: a hang in {@code
-   * a, b} is also one in {@code a, b, put}. A single function in common may be such a bystander
-   * itself.
+   * Like {@code equals}, but allows for unrelated threads that happen to wait during a deadlock: a
+   * hang in {@code a, b} matches a hang in {@code a, b, put}. A single common function is not
+   * enough, since it may belong to such an unrelated thread.
    */
   public boolean isLike(Symptom other) {
-    List<String> mine = signature.frames();
-    List<String> theirs = other.signature.frames();
+    List<String> frames = signature.frames();
+    List<String> otherFrames = other.signature.frames();
     return equals(other)
         || (kind == Finding.Kind.HANG
             && other.kind == kind
             && store.equals(other.store)
-            && Math.min(mine.size(), theirs.size()) >= 2
-            && (mine.containsAll(theirs) || theirs.containsAll(mine)));
+            && Math.min(frames.size(), otherFrames.size()) >= 2
+            && (frames.containsAll(otherFrames) || otherFrames.containsAll(frames)));
   }
 
   public String inWords() {
-    return needsTrigger ? signature.inWords() : kind.words() + ": " + signature.inWords();
+    return needsTrigger ? signature.describe() : kind.displayName() + ": " + signature.describe();
   }
 }

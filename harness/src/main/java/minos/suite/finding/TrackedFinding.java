@@ -6,24 +6,26 @@ import minos.results.Scenario;
 import minos.suite.finding.FindingHistory.Entry;
 
 /**
- * A finding over the nights: the content of its folder.
+ * A finding tracked across nights: the content of its folder.
  *
- * @param formerly the provisional fingerprint of a finding that was joined with it
+ * @param formerFingerprint the fingerprint of a provisional finding that was merged into this one
  * @param example the occurrence with the best scenario
- * @param quarantine the one that covered it in its latest night, in words
+ * @param quarantine describes the quarantine entry that covered the finding in its latest night
  */
 public record TrackedFinding(
     String fingerprint,
-    Optional<String> formerly,
+    Optional<String> formerFingerprint,
     Occurrence example,
     Span span,
     FindingHistory history,
     Optional<String> quarantine) {
 
   /**
-   * When a bug was there; for one that has returned, the second time.
+   * The period in which a bug was present; for a bug that has returned, the period since its
+   * return.
    *
-   * @param lastCommitWithout the guilty commit comes after it; empty if too few runs passed before
+   * @param lastCommitWithout the last commit known to be free of the bug; empty if too few earlier
+   *     runs passed
    */
   public record Span(Optional<String> lastCommitWithout, Night first, Night last) {}
 
@@ -43,9 +45,12 @@ public record TrackedFinding(
     return status() != FindingStatus.GONE;
   }
 
-  /** Whether an entry with {@code cases} has covered it in its latest night. */
+  /**
+   * Whether the given entry quarantines by {@code cases}, and covered this finding in its latest
+   * night.
+   */
   public boolean isCoveredByCasesOf(Quarantine entry) {
-    return entry.cases().isPresent() && quarantine.equals(Optional.of(entry.sentence()));
+    return entry.cases().isPresent() && quarantine.equals(Optional.of(entry.description()));
   }
 
   /** Whether its scenario has ever failed when it was repeated. */
@@ -53,30 +58,33 @@ public record TrackedFinding(
     return example.scenario().isPresent() && scenarioRate().failed() > 0;
   }
 
-  /** How many more replays must pass until it is gone. */
+  /** How many more replays must pass before the finding counts as gone. */
   public long replaysUntilGone() {
-    return scenarioRate().passesToRuleOut(Scenario.DOUBT) - passedReplays();
+    return scenarioRate().passesToRuleOut(Scenario.FALSE_CONFIRMATION_RISK) - passedReplays();
   }
 
-  /** Since its last failure. */
+  /** The number of replays that have passed since the last failure. */
   public int passedReplays() {
     return history.sinceLastFailure().sum(Entry::replays).runs();
   }
 
-  /** How often the cases of the suite show it. */
+  /** How often the finding occurs in the cases of the suite. */
   public FailureRate caseRate() {
     return history.whileFailing().sum(Entry::cases);
   }
 
-  /** Whether enough runs have passed for its rate: replays, or else cases of the suite. */
+  /**
+   * Whether enough runs have passed to rule the bug out, given its failure rate. Counts replays if
+   * possible, and otherwise the cases of the suite.
+   */
   public boolean isRuledOut() {
-    FindingHistory passed = history.sinceLastFailure();
+    FindingHistory passedNights = history.sinceLastFailure();
     if (isReproducible() && passedReplays() > 0) {
       return replaysUntilGone() <= 0;
     }
-    int runs = passed.sum(Entry::cases).runs();
-    return runs >= caseRate().passesToRuleOut(Scenario.DOUBT)
-        || (runs > 0 && passed.nights().size() == Night.KEPT);
+    int runs = passedNights.sum(Entry::cases).runs();
+    return runs >= caseRate().passesToRuleOut(Scenario.FALSE_CONFIRMATION_RISK)
+        || (runs > 0 && passedNights.nights().size() == Night.NIGHTS_KEPT);
   }
 
   private FailureRate scenarioRate() {
@@ -84,18 +92,18 @@ public record TrackedFinding(
   }
 
   public TrackedFinding with(FindingHistory other) {
-    return new TrackedFinding(fingerprint, formerly, example, span, other, quarantine);
+    return new TrackedFinding(fingerprint, formerFingerprint, example, span, other, quarantine);
   }
 
   public TrackedFinding with(Occurrence other) {
-    return new TrackedFinding(fingerprint, formerly, other, span, history, quarantine);
+    return new TrackedFinding(fingerprint, formerFingerprint, other, span, history, quarantine);
   }
 
   public TrackedFinding with(Span other) {
-    return new TrackedFinding(fingerprint, formerly, example, other, history, quarantine);
+    return new TrackedFinding(fingerprint, formerFingerprint, example, other, history, quarantine);
   }
 
-  public TrackedFinding quarantined(Optional<String> how) {
-    return new TrackedFinding(fingerprint, formerly, example, span, history, how);
+  public TrackedFinding withQuarantine(Optional<String> description) {
+    return new TrackedFinding(fingerprint, formerFingerprint, example, span, history, description);
   }
 }

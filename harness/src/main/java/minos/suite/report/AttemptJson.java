@@ -32,8 +32,8 @@ public final class AttemptJson {
   /**
    * A line of {@code results.jsonl}.
    *
-   * @param index of the case in the plan
-   * @param elapsed real time since the suite began
+   * @param index the position of the case in the plan
+   * @param elapsed the real time since the suite began
    */
   public record Line(int index, Duration elapsed, CaseRunResult attempt) {}
 
@@ -41,11 +41,13 @@ public final class AttemptJson {
   public static String of(Line line) {
     ObjectNode node = JsonTrees.object();
     node.put(CASE, line.index()).put(ELAPSED, line.elapsed().toMillis());
-    fill(node, line.attempt());
+    writeFields(node, line.attempt());
     return node + "\n";
   }
 
   /**
+   * Parses a line of {@code results.jsonl}.
+   *
    * @throws IllegalArgumentException if the line is malformed, or incomplete after a crash
    */
   public static Line readLine(String line) {
@@ -57,12 +59,12 @@ public final class AttemptJson {
         node.path(CASE).asInt(), Duration.ofMillis(node.path(ELAPSED).asLong()), read(node));
   }
 
-  static void fill(ObjectNode node, CaseRunResult attempt) {
+  static void writeFields(ObjectNode node, CaseRunResult attempt) {
     node.put("ended", attempt.times().ended().toString()).put("ending", attempt.ending().label());
     if (attempt.ending() == CaseRunResult.Ending.FAULT_UNAVAILABLE) {
       node.put(FAULT_UNAVAILABLE, true);
     }
-    attempt.why().forEach(node.putArray("why")::add);
+    attempt.reasons().forEach(node.putArray("why")::add);
     attempt.command().ifPresent(command -> node.put("command", command));
     attempt.folder().ifPresent(folder -> node.put("folder", folder));
     attempt
@@ -76,19 +78,19 @@ public final class AttemptJson {
           finding.knownBug().ifPresent(bug -> node.put(KNOWN_BUG, bug));
           finding
               .occurrences()
-              .forEach(it -> FindingJson.fill(node.withArray(OCCURRENCES).addObject(), it));
+              .forEach(it -> FindingJson.writeFields(node.withArray(OCCURRENCES).addObject(), it));
         });
     attempt.secondOpinion().ifPresent(comparison -> node.put(SECOND_OPINION, comparison));
     CaseRunResult.Figures figures = attempt.figures();
-    node.put("wallMillis", attempt.times().wall().toMillis())
-        .put("checkMillis", attempt.times().check().toMillis())
+    node.put("wallMillis", attempt.times().wallTime().toMillis())
+        .put("checkMillis", attempt.times().checkTime().toMillis())
         .put("ops", figures.ops())
         .put("ok", figures.ok())
         .put("fail", figures.fail())
         .put("info", figures.info());
     figures.p99Micros().ifPresent(micros -> node.put("p99Micros", micros));
     node.putObject("faults")
-        .put("begun", figures.faults().begun())
+        .put("begun", figures.faults().injected())
         .put("proven", figures.faults().proven())
         .put("healed", figures.faults().healed());
     ObjectNode recovery = node.putObject("recoveryMillis");
@@ -103,8 +105,8 @@ public final class AttemptJson {
         node.path(FAULT_UNAVAILABLE).asBoolean()
             ? CaseRunResult.Ending.FAULT_UNAVAILABLE
             : CaseRunResult.Ending.valueOf(
-                JsonTrees.requiredText(node, "ending").toUpperCase(Locale.ROOT)),
-        JsonTrees.texts(node.path("why")),
+                JsonTrees.requiredString(node, "ending").toUpperCase(Locale.ROOT)),
+        JsonTrees.strings(node.path("why")),
         SuiteJson.optional(node, "command"),
         SuiteJson.optional(node, "folder"),
         SuiteJson.optional(node, "fingerprint")
@@ -118,7 +120,7 @@ public final class AttemptJson {
                     node.path(OCCURRENCES).valueStream().map(FindingJson::occurrence).toList())),
         SuiteJson.optional(node, SECOND_OPINION),
         new CaseRunResult.Times(
-            Instant.parse(JsonTrees.requiredText(node, "ended")),
+            Instant.parse(JsonTrees.requiredString(node, "ended")),
             Duration.ofMillis(node.path("wallMillis").asLong()),
             Duration.ofMillis(node.path("checkMillis").asLong())),
         figures(node),
@@ -143,7 +145,7 @@ public final class AttemptJson {
         p99.isNumber() ? OptionalLong.of(p99.asLong()) : OptionalLong.empty(),
         faults(node.path("faults")),
         recovery,
-        JsonTrees.texts(node.path(FAULT_GROUPS)),
+        JsonTrees.strings(node.path(FAULT_GROUPS)),
         JsonTrees.counts(node.path(REACHED)));
   }
 }

@@ -20,55 +20,57 @@ public final class BaselineComparison {
   private static final int RUNS_MIN = 3;
 
   /** Shorter check times depend more on the machine than on the checker. */
-  private static final double CHECK_LEAST_MILLIS = 100;
+  private static final double CHECK_MIN_MILLIS = 100;
 
   private BaselineComparison() {}
 
   /** Describes the values that are worse than the tolerance allows, in sentences. */
-  public static List<String> worse(SuiteReport now, SuiteReport baseline, Tolerance tolerance) {
-    Map<String, List<CaseRunResult>> before = groups(baseline);
-    List<String> findings = new ArrayList<>();
+  public static List<String> regressions(
+      SuiteReport current, SuiteReport baseline, Tolerance tolerance) {
+    Map<String, List<CaseRunResult>> baselineGroups = passedRunsByGroup(baseline);
+    List<String> messages = new ArrayList<>();
     int compared = 0;
-    for (Map.Entry<String, List<CaseRunResult>> group : groups(now).entrySet()) {
-      List<CaseRunResult> old = before.getOrDefault(group.getKey(), List.of());
-      if (group.getValue().size() >= RUNS_MIN && old.size() >= RUNS_MIN) {
+    for (Map.Entry<String, List<CaseRunResult>> group : passedRunsByGroup(current).entrySet()) {
+      List<CaseRunResult> baselineRuns = baselineGroups.getOrDefault(group.getKey(), List.of());
+      if (group.getValue().size() >= RUNS_MIN && baselineRuns.size() >= RUNS_MIN) {
         compared++;
-        Map<String, Double> base = medians(old);
+        Map<String, Double> baselineMedians = medians(baselineRuns);
         medians(group.getValue())
-            .forEach((figure, value) -> {
-              Double earlier = base.get(figure);
-              if (earlier != null && isWorse(figure, value, earlier, tolerance)) {
-                findings.add(
+            .forEach((metric, value) -> {
+              Double baselineValue = baselineMedians.get(metric);
+              if (baselineValue != null && isWorse(metric, value, baselineValue, tolerance)) {
+                messages.add(
                     String.format(
                         Locale.ROOT,
                         "%s: %s is %.4g, in the baseline %.4g (medians).",
                         group.getKey(),
-                        figure,
+                        metric,
                         value,
-                        earlier));
+                        baselineValue));
               }
             });
       }
     }
     return compared > 0
-        ? findings
+        ? messages
         : List.of(
             "Nothing could be compared with the baseline: no test has "
                 + RUNS_MIN
                 + " passed runs in both suites.");
   }
 
-  private static boolean isWorse(String figure, double now, double baseline, Tolerance tolerance) {
-    return switch (figure) {
-      case "availability" -> now < baseline * (1 - tolerance.availability());
-      case "p99 in ms" -> now > baseline * (1 + tolerance.p99());
+  private static boolean isWorse(
+      String metric, double current, double baseline, Tolerance tolerance) {
+    return switch (metric) {
+      case "availability" -> current < baseline * (1 - tolerance.availability());
+      case "p99 in ms" -> current > baseline * (1 + tolerance.p99());
       case "check time in ms" ->
-          now > Math.max(CHECK_LEAST_MILLIS, baseline) * (1 + tolerance.check());
-      default -> now > baseline * (1 + tolerance.recovery());
+          current > Math.max(CHECK_MIN_MILLIS, baseline) * (1 + tolerance.check());
+      default -> current > baseline * (1 + tolerance.recovery());
     };
   }
 
-  private static Map<String, List<CaseRunResult>> groups(SuiteReport report) {
+  private static Map<String, List<CaseRunResult>> passedRunsByGroup(SuiteReport report) {
     Map<String, List<CaseRunResult>> groups = new LinkedHashMap<>();
     for (CaseReport each : report.cases()) {
       if (each.status() == CaseStatus.PASSED
@@ -88,21 +90,21 @@ public final class BaselineComparison {
         add(values, "availability", (double) figures.ok() / figures.ops());
       }
       figures.p99Micros().ifPresent(micros -> add(values, "p99 in ms", micros / 1e3));
-      add(values, "check time in ms", (double) each.times().check().toMillis());
+      add(values, "check time in ms", (double) each.times().checkTime().toMillis());
       figures
           .recoveryMillis()
           .forEach((family, millis) -> add(values, "recovery from " + family + " in ms", millis));
     }
     Map<String, Double> medians = new TreeMap<>();
-    values.forEach((figure, all) -> {
+    values.forEach((metric, all) -> {
       if (all.size() >= RUNS_MIN) {
-        medians.put(figure, all.stream().sorted().toList().get(all.size() / 2));
+        medians.put(metric, all.stream().sorted().toList().get(all.size() / 2));
       }
     });
     return medians;
   }
 
-  private static void add(Map<String, List<Double>> values, String figure, double value) {
-    values.computeIfAbsent(figure, name -> new ArrayList<>()).add(value);
+  private static void add(Map<String, List<Double>> values, String metric, double value) {
+    values.computeIfAbsent(metric, name -> new ArrayList<>()).add(value);
   }
 }

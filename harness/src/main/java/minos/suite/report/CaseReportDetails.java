@@ -12,7 +12,7 @@ import minos.suite.SuiteCase;
  * The facts about a case that all reports show: the reasons for its result, and how to repeat it.
  */
 final class CaseReportDetails {
-  private static final int WHY_MAX = 8;
+  private static final int REASONS_MAX = 8;
 
   private CaseReportDetails() {}
 
@@ -31,7 +31,7 @@ final class CaseReportDetails {
           finding.firstSeen().ifPresent(first -> facts.put("firstSeen", first.toString()));
         });
     report
-        .last()
+        .lastAttempt()
         .flatMap(CaseRunResult::secondOpinion)
         .ifPresent(comparison -> facts.put("knossos", comparison));
     return facts;
@@ -39,10 +39,10 @@ final class CaseReportDetails {
 
   /** The facts as lines: reasons first, then how to repeat the case. */
   static List<String> lines(CaseReport report) {
-    List<String> lines = new ArrayList<>(report.why().stream().limit(WHY_MAX).toList());
+    List<String> lines = new ArrayList<>(report.allReasons().stream().limit(REASONS_MAX).toList());
     lines.add("repeat  " + report.command());
     report.folder().ifPresent(folder -> lines.add("report  " + folder + "/report.html"));
-    report.finding().ifPresent(finding -> lines.add("finding " + knownSince(finding)));
+    report.finding().ifPresent(finding -> lines.add("finding " + describeFinding(finding)));
     return lines;
   }
 
@@ -50,7 +50,7 @@ final class CaseReportDetails {
    * Describes a violation and when it was first seen: {@code stale read, fingerprint 1a2b3c4d,
    * first seen 2026-11-20}.
    */
-  static String knownSince(CaseRunResult.Finding finding) {
+  static String describeFinding(CaseRunResult.Finding finding) {
     return finding.inWords()
         + ", fingerprint "
         + finding.fingerprint()

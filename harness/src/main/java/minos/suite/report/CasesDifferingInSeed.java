@@ -15,12 +15,12 @@ import minos.suite.SuiteReport;
 /**
  * The cases that differ only in their seeds; reports show them in one row.
  *
- * @param title what they test, in words
+ * @param title describes what the cases test
  * @param ran the number of cases that ran
- * @param otherwise results of cases that did not pass: {@code 1 unknown, 2 not run}
- * @param faults of the last attempt of each
- * @param recovery milliseconds: the median of what each run's slowest recovery took; empty if no
- *     run had any
+ * @param otherResults the results of the cases that did not pass: {@code 1 unknown, 2 not run}
+ * @param faults the fault counts, summed over the last attempt of each case
+ * @param recoveryMillis the median of each run's slowest recovery, in milliseconds; empty if no run
+ *     measured a recovery
  */
 record CasesDifferingInSeed(
     String classname,
@@ -28,9 +28,9 @@ record CasesDifferingInSeed(
     String title,
     long passed,
     long ran,
-    String otherwise,
+    String otherResults,
     CaseRunResult.Faults faults,
-    OptionalLong recovery) {
+    OptionalLong recoveryMillis) {
   /** Groups cases, in the order of the first case of each group. */
   static List<CasesDifferingInSeed> of(List<CaseReport> cases) {
     Map<List<String>, List<CaseReport>> groups = new LinkedHashMap<>();
@@ -42,16 +42,19 @@ record CasesDifferingInSeed(
   }
 
   private static CasesDifferingInSeed row(List<CaseReport> cases) {
-    List<CaseStatus> standings = cases.stream().map(CaseReport::status).toList();
+    List<CaseStatus> statuses = cases.stream().map(CaseReport::status).toList();
     List<CaseRunResult.Figures> figures =
-        cases.stream().flatMap(each -> each.last().stream()).map(CaseRunResult::figures).toList();
+        cases.stream()
+            .flatMap(each -> each.lastAttempt().stream())
+            .map(CaseRunResult::figures)
+            .toList();
     return new CasesDifferingInSeed(
         cases.getFirst().testCase().storeClassname(),
         cases.getFirst().testCase().store(),
         cases.getFirst().testCase().groupTitle(),
-        standings.stream().filter(each -> each == CaseStatus.PASSED).count(),
-        standings.stream().filter(each -> !each.isLeftOut()).count(),
-        SuiteReport.inWords(standings.stream().filter(each -> each != CaseStatus.PASSED)),
+        statuses.stream().filter(each -> each == CaseStatus.PASSED).count(),
+        statuses.stream().filter(each -> !each.isLeftOut()).count(),
+        SuiteReport.inWords(statuses.stream().filter(each -> each != CaseStatus.PASSED)),
         figures.stream()
             .map(CaseRunResult.Figures::faults)
             .reduce(CaseRunResult.Faults.NONE, CaseRunResult.Faults::plus),

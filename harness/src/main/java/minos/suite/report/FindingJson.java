@@ -1,6 +1,6 @@
 package minos.suite.report;
 
-import static minos.json.JsonTrees.requiredText;
+import static minos.json.JsonTrees.requiredString;
 import static minos.suite.report.SuiteJson.optional;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -29,8 +29,9 @@ import minos.suite.finding.Symptom;
 import minos.suite.finding.TrackedFinding;
 
 /**
- * Converts findings to and from JSON, for their folder and for {@code suite.json}. The readers
- * throw {@link IllegalArgumentException} or {@link java.time.DateTimeException} at a mistake.
+ * Converts findings to and from JSON, for their folder and for {@code suite.json}. The parsing
+ * methods throw {@link IllegalArgumentException} or {@link java.time.DateTimeException} on
+ * malformed input.
  */
 public final class FindingJson {
   private FindingJson() {}
@@ -38,8 +39,8 @@ public final class FindingJson {
   /** The text of {@code finding.json}. */
   public static String of(TrackedFinding finding) {
     ObjectNode root = StoredJsonFormat.FINDING.newObject();
-    fill(root, finding);
-    return JsonTrees.text(root);
+    writeFields(root, finding);
+    return JsonTrees.prettyPrint(root);
   }
 
   /** The text of {@code nights.json}. */
@@ -47,12 +48,13 @@ public final class FindingJson {
     ObjectNode root = StoredJsonFormat.NIGHTS.newObject();
     ArrayNode all = root.putArray("nights");
     for (PassedRuns each : nights) {
-      ObjectNode node = add(all, each.night()).put("store", each.store()).put("passed", each.all());
-      each.byFaults().forEach(node.putObject("passedWith")::put);
+      ObjectNode node =
+          addNight(all, each.night()).put("store", each.store()).put("passed", each.total());
+      each.countsByFaultGroup().forEach(node.putObject("passedWith")::put);
       each.reached()
           .forEach((label, count) -> node.withObjectProperty("reached").put(label, count));
     }
-    return JsonTrees.text(root);
+    return JsonTrees.prettyPrint(root);
   }
 
   public static List<PassedRuns> nights(JsonNode root) {
@@ -63,29 +65,29 @@ public final class FindingJson {
 
     return new PassedRuns(
         night(node, "started", "commit"),
-        requiredText(node, "store"),
+        requiredString(node, "store"),
         node.path("passed").asInt(),
         JsonTrees.counts(node.path("passedWith")),
         JsonTrees.counts(node.path("reached")));
   }
 
-  /** Leaves out the scenario, which is a file of its own. */
-  static void fill(ObjectNode node, TrackedFinding finding) {
+  /** Writes a finding without its scenario, which has its own file. */
+  static void writeFields(ObjectNode node, TrackedFinding finding) {
     node.put("fingerprint", finding.fingerprint())
         .put("status", finding.status().label())
         .put("title", finding.example().inWords());
-    finding.formerly().ifPresent(old -> node.put("formerly", old));
-    finding.quarantine().ifPresent(how -> node.put("quarantine", how));
-    fill(node, finding.example().with(Optional.empty()));
+    finding.formerFingerprint().ifPresent(old -> node.put("formerly", old));
+    finding.quarantine().ifPresent(description -> node.put("quarantine", description));
+    writeFields(node, finding.example().with(Optional.empty()));
     finding.span().lastCommitWithout().ifPresent(commit -> node.put("lastCommitWithout", commit));
-    put(node, "firstSeen", "firstCommit", finding.span().first());
-    put(node, "lastSeen", "lastCommit", finding.span().last());
+    putNight(node, "firstSeen", "firstCommit", finding.span().first());
+    putNight(node, "lastSeen", "lastCommit", finding.span().last());
     ArrayNode nights = node.putArray("nights");
     for (FindingHistory.Entry each : finding.history().nights()) {
-      add(nights, each.night())
+      addNight(nights, each.night())
           .put("status", each.status().label())
-          .put("failed", each.all().failed())
-          .put("runs", each.all().runs())
+          .put("failed", each.totalRate().failed())
+          .put("runs", each.totalRate().runs())
           .put("failedReplays", each.replays().failed())
           .put("replays", each.replays().runs());
     }
@@ -96,7 +98,7 @@ public final class FindingJson {
       throw new IllegalArgumentException("'nights' is missing");
     }
     return new TrackedFinding(
-        requiredText(node, "fingerprint"),
+        requiredString(node, "fingerprint"),
         optional(node, "formerly"),
         occurrence(node),
         new TrackedFinding.Span(
@@ -121,52 +123,54 @@ public final class FindingJson {
         replays);
   }
 
-  static void fill(ObjectNode node, Occurrence occurrence) {
+  static void writeFields(ObjectNode node, Occurrence occurrence) {
     Symptom symptom = occurrence.symptom();
     node.put("store", symptom.store())
-        .put("kind", symptom.kind().words())
+        .put("kind", symptom.kind().displayName())
         .put("reason", symptom.signature().reason());
     symptom.signature().frames().forEach(node.putArray("frames")::add);
-    occurrence.faults().forEach(node.putArray("faults")::add);
-    occurrence.alsoAfter().forEach(group -> node.withArray("alsoAfter").add(group));
+    occurrence.faultGroups().forEach(node.putArray("faults")::add);
+    occurrence.otherTriggers().forEach(group -> node.withArray("alsoAfter").add(group));
     node.put("minimal", occurrence.isMinimal())
         .put("needsTrigger", symptom.needsTrigger())
-        .put("why", occurrence.why());
-    occurrence.scenario().ifPresent(it -> node.set("scenario", JsonTrees.parseOwn(it.toJson())));
+        .put("why", occurrence.reason());
+    occurrence
+        .scenario()
+        .ifPresent(it -> node.set("scenario", JsonTrees.parseTrusted(it.toJson())));
   }
 
   static Occurrence occurrence(JsonNode node) {
     Symptom symptom =
         new Symptom(
-            requiredText(node, "store"),
-            oneOf(node, "kind", Finding.Kind.values(), Finding.Kind::words),
-            new Signature(node.path("reason").asText(), JsonTrees.texts(node.path("frames"))),
+            requiredString(node, "store"),
+            oneOf(node, "kind", Finding.Kind.values(), Finding.Kind::displayName),
+            new Signature(node.path("reason").asText(), JsonTrees.strings(node.path("frames"))),
             node.path("needsTrigger").asBoolean());
     return new Occurrence(
         symptom,
         node.path("why").asText(),
-        JsonTrees.texts(node.path("faults")),
+        JsonTrees.strings(node.path("faults")),
         node.path("minimal").asBoolean(),
-        JsonTrees.texts(node.path("alsoAfter")),
+        JsonTrees.strings(node.path("alsoAfter")),
         Scenario.read(node.path("scenario")));
   }
 
   /** Adds the fields of {@code suite.json}. */
-  static void fill(ObjectNode root, FindingSummary summary) {
+  static void writeFields(ObjectNode root, FindingSummary summary) {
     summary.commit().ifPresent(commit -> root.put("commit", commit));
-    summary.findings().forEach(each -> fill(root.withArray("tracked").addObject(), each));
+    summary.findings().forEach(each -> writeFields(root.withArray("tracked").addObject(), each));
     summary.warnings().forEach(each -> root.withArray("warnings").add(each));
     for (Quarantine entry : summary.quarantine()) {
       ObjectNode node = root.withArray("quarantine").addObject();
       entry.cases().ifPresent(pattern -> node.put("cases", pattern));
-      if (entry.target() instanceof Quarantine.OneFinding one) {
-        node.put("finding", one.fingerprint());
-        one.store().ifPresent(store -> node.put("store", store));
+      if (entry.target() instanceof Quarantine.OneFinding target) {
+        node.put("finding", target.fingerprint());
+        target.store().ifPresent(store -> node.put("store", store));
       }
       node.put("owner", entry.owner())
           .put("reason", entry.reason())
           .put("expires", entry.expires().toString())
-          .put("where", entry.where());
+          .put("where", entry.location());
     }
   }
 
@@ -176,37 +180,37 @@ public final class FindingJson {
         root.path("quarantine").valueStream().map(FindingJson::quarantine).toList(),
         Optional.empty(),
         root.path("tracked").valueStream().map(FindingJson::finding).toList(),
-        JsonTrees.texts(root.path("warnings")));
+        JsonTrees.strings(root.path("warnings")));
   }
 
   private static Quarantine quarantine(JsonNode node) {
     return new Quarantine(
         node.has("cases")
-            ? new Quarantine.Cases(requiredText(node, "cases"))
-            : new Quarantine.OneFinding(requiredText(node, "finding"), optional(node, "store")),
-        requiredText(node, "owner"),
-        requiredText(node, "reason"),
-        LocalDate.parse(requiredText(node, "expires")),
-        requiredText(node, "where"));
+            ? new Quarantine.Cases(requiredString(node, "cases"))
+            : new Quarantine.OneFinding(requiredString(node, "finding"), optional(node, "store")),
+        requiredString(node, "owner"),
+        requiredString(node, "reason"),
+        LocalDate.parse(requiredString(node, "expires")),
+        requiredString(node, "where"));
   }
 
-  private static ObjectNode add(ArrayNode nights, Night night) {
+  private static ObjectNode addNight(ArrayNode nights, Night night) {
     ObjectNode node = nights.addObject();
-    put(node, "started", "commit", night);
+    putNight(node, "started", "commit", night);
     return node;
   }
 
-  private static void put(ObjectNode node, String timeField, String commitField, Night night) {
+  private static void putNight(ObjectNode node, String timeField, String commitField, Night night) {
     node.put(timeField, night.started().toString());
     night.commit().ifPresent(commit -> node.put(commitField, commit));
   }
 
   private static Night night(JsonNode node, String timeField, String commitField) {
-    return new Night(Instant.parse(requiredText(node, timeField)), optional(node, commitField));
+    return new Night(Instant.parse(requiredString(node, timeField)), optional(node, commitField));
   }
 
   private static <T> T oneOf(JsonNode node, String field, T[] values, Function<T, String> label) {
-    String text = requiredText(node, field);
+    String text = requiredString(node, field);
     return Stream.of(values)
         .filter(it -> label.apply(it).equals(text))
         .findFirst()

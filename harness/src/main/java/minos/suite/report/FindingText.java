@@ -18,44 +18,45 @@ import minos.suite.finding.FindingSummary;
 import minos.suite.finding.TrackedFinding;
 import minos.text.MinosCommandName;
 
-/** The words that all reports have for a finding. Its title may quote a server. */
+/** Formats a finding in the same way for all reports. The title may quote a server. */
 public record FindingText(TrackedFinding finding) {
   private static final String BARS = "▁▂▃▄▅▆▇█";
   private static final int NIGHTS_SHOWN = 14;
   private static final int COMMIT_DIGITS = 8;
 
   /**
-   * Such as {@code 1 new, 2 known}; empty if a suite has no findings, and nobody asked for them.
+   * Counts the findings by status: {@code 1 new, 2 known}. Empty if the suite has neither findings
+   * nor a findings folder.
    */
   public static Optional<String> headline(FindingSummary summary) {
     if (summary.findings().isEmpty() && summary.folder().isEmpty()) {
       return Optional.empty();
     }
-    List<FindingStatus> all = summary.findings().stream().map(TrackedFinding::status).toList();
+    List<FindingStatus> statuses = summary.findings().stream().map(TrackedFinding::status).toList();
     StringJoiner counts = new StringJoiner(", ");
-    if (all.stream().noneMatch(FindingStatus::hasAppeared)) {
+    if (statuses.stream().noneMatch(FindingStatus::hasAppeared)) {
       counts.add("nothing new");
     }
-    all.stream()
+    statuses.stream()
         .distinct()
-        .forEach(it -> counts.add(Collections.frequency(all, it) + " " + it.label()));
+        .forEach(it -> counts.add(Collections.frequency(statuses, it) + " " + it.label()));
     return Optional.of(counts.toString());
   }
 
-  /** Names the store only if the suite has several. */
+  /** The title of the finding, which names the store only if the suite has several stores. */
   public String title(SuiteReport report) {
     return (report.stores().size() > 1 ? finding.store() + ": " : "") + finding.example().inWords();
   }
 
   /**
-   * A bar for the rate of each night, the latest last: {@code ·} if no run failed, {@code ?} if
-   * there was none.
+   * Draws a bar for each night's failure rate, the latest night last: {@code ·} if no run failed,
+   * {@code ?} if nothing ran.
    */
-  public String picture() {
+  public String sparkline() {
     List<FindingHistory.Entry> nights = finding.history().nights();
     return nights.stream()
         .skip(Math.max(0, nights.size() - NIGHTS_SHOWN))
-        .map(night -> bar(night.all()))
+        .map(night -> bar(night.totalRate()))
         .collect(Collectors.joining());
   }
 
@@ -67,18 +68,23 @@ public record FindingText(TrackedFinding finding) {
         BARS.charAt(Math.ceilDiv(BARS.length() * rate.failed(), rate.runs()) - 1));
   }
 
-  /** In its latest night; for one that is gone, since its last failure. */
+  /**
+   * Formats the failure rate in the latest night, or since the last failure if the finding is gone.
+   */
   public String rate() {
     FindingHistory history = finding.history();
     FailureRate rate =
         finding.isOpen()
-            ? history.nights().getLast().all()
-            : history.sinceLastFailure().sum(FindingHistory.Entry::all);
+            ? history.nights().getLast().totalRate()
+            : history.sinceLastFailure().sum(FindingHistory.Entry::totalRate);
     return rate.runs() == 0 ? "not tested" : rate.inWords();
   }
 
-  /** The commits among which it came, or went, as {@code git log} takes them. */
-  public String commits() {
+  /**
+   * Formats the range of commits that introduced or fixed the bug, in the syntax of {@code git
+   * log}.
+   */
+  public String commitRange() {
     TrackedFinding.Span span = finding.span();
     if (!finding.isOpen()) {
       return range(span.last().commit(), finding.history().nights().getLast().night().commit())
@@ -102,19 +108,19 @@ public record FindingText(TrackedFinding finding) {
   }
 
   /** The command that runs its regression test, if it has one. */
-  public Optional<String> replay(String command, String folder) {
+  public Optional<String> replayCommand(String command, String folder) {
     String file = String.join("/", folder, finding.fingerprint(), Scenario.FILE);
-    return finding.example().scenario().map(any -> command + " replay " + ShellText.word(file));
+    return finding.example().scenario().map(any -> command + " replay " + ShellText.quote(file));
   }
 
-  /** What to do about one that fails the suite: lines to copy, by their labels. */
+  /** Returns lines for the user to copy, by label, if the finding fails the suite. */
   public Map<String, String> nextSteps(SuiteReport report) {
     Map<String, String> steps = new LinkedHashMap<>();
     if (finding.isOpen() && finding.quarantine().isEmpty()) {
       report
-          .tracked()
+          .findingSummary()
           .folder()
-          .flatMap(folder -> replay(MinosCommandName.get(), folder))
+          .flatMap(folder -> replayCommand(MinosCommandName.get(), folder))
           .ifPresent(command -> steps.put("replay", command));
       steps.put(
           Quarantine.KEY, Quarantine.lineToPaste(finding.fingerprint(), report.night().date()));

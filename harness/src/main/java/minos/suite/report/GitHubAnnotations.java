@@ -17,12 +17,12 @@ public final class GitHubAnnotations {
   /** Returns the lines to print if the job runs on GitHub. */
   public static List<String> of(SuiteReport report) {
     List<String> lines = new ArrayList<>();
-    for (String finding : report.findings()) {
-      lines.add(line(report.request().suite(), finding));
+    for (String problem : report.problems()) {
+      lines.add(annotation(report.request().suite(), problem));
     }
-    for (CaseReport each : report.bad()) {
+    for (CaseReport each : report.casesFailingSuite()) {
       lines.add(
-          line(
+          annotation(
               "%s: %s %s"
                   .formatted(
                       each.status().label(),
@@ -33,13 +33,13 @@ public final class GitHubAnnotations {
     if (lines.size() <= SHOWN_MAX) {
       return lines;
     }
-    int more = lines.size() - SHOWN_MAX + 1;
+    int omitted = lines.size() - SHOWN_MAX + 1;
     List<String> shown = new ArrayList<>(lines.subList(0, SHOWN_MAX - 1));
-    shown.add(line(report.request().suite(), more + " more failures, see the summary"));
+    shown.add(annotation(report.request().suite(), omitted + " more failures, see the summary"));
     return shown;
   }
 
-  private static String line(String title, String message) {
+  private static String annotation(String title, String message) {
     return "::error title="
         + escaped(title).replace(":", "%3A").replace(",", "%2C")
         + "::"

@@ -21,7 +21,7 @@ import minos.suite.finding.TrackedFinding;
  */
 public final class HtmlSummary {
   private static final int SHOWN_MAX = 200;
-  private static final int WHY_MAX = 8;
+  private static final int REASONS_MAX = 8;
 
   private static final String HEAD =
       """
@@ -55,30 +55,30 @@ public final class HtmlSummary {
 
   private final StringBuilder page = new StringBuilder();
   private final SuiteReport report;
-  private final String runs;
+  private final String runsFolder;
 
-  private HtmlSummary(SuiteReport report, String runs) {
+  private HtmlSummary(SuiteReport report, String runsFolder) {
     this.report = report;
-    this.runs = runs;
+    this.runsFolder = runsFolder;
   }
 
   /**
    * Writes the whole page.
    *
-   * @param runs the folder that holds the runs, relative to the page: {@code ../../../}
+   * @param runsFolder the folder that holds the runs, relative to the page: {@code ../../../}
    */
-  public static String of(SuiteReport report, String runs) {
-    HtmlSummary summary = new HtmlSummary(report, runs);
-    summary.head();
-    summary.tracked();
-    summary.failures();
-    summary.notTested();
-    summary.tests();
-    summary.notRun();
+  public static String of(SuiteReport report, String runsFolder) {
+    HtmlSummary summary = new HtmlSummary(report, runsFolder);
+    summary.addHeader();
+    summary.addFindings();
+    summary.addFailures();
+    summary.addNotTested();
+    summary.addTestTable();
+    summary.addSkippedCases();
     return summary.page.append("</html>\n").toString();
   }
 
-  private void head() {
+  private void addHeader() {
     page.append(HEAD);
     add("<title>%s: %s</title>\n", report.request().suite(), verdict());
     add("<h1><span class=\"%s\">%s</span></h1>\n", colour(), verdict());
@@ -87,7 +87,7 @@ public final class HtmlSummary {
         report.request().suite(),
         report.inWords(),
         report.started().toString().replaceFirst("T(..:..).*", " $1 UTC"),
-        SuiteReport.readable(report.wall()),
+        SuiteReport.formatDuration(report.wallTime()),
         report.request().shard().map(shard -> ", shard " + shard.label()).orElse(""),
         report.versions().getOrDefault("minos", ""));
     add(
@@ -97,35 +97,41 @@ public final class HtmlSummary {
     if (!report.complete()) {
       add("<section class=\"doubt\">The suite was interrupted before it finished.</section>\n");
     }
-    for (String finding : report.findings()) {
+    for (String finding : report.problems()) {
       add("<section class=\"bad\">%s</section>\n", finding);
     }
   }
 
-  private void tracked() {
-    FindingText.headline(report.tracked())
+  private void addFindings() {
+    FindingText.headline(report.findingSummary())
         .ifPresent(counts -> add("<h2>Findings: %s</h2>\n", counts));
-    report.tracked().findings().forEach(this::addFinding);
-    report.tracked().warnings().forEach(it -> add("<section class=\"doubt\">%s</section>\n", it));
+    report.findingSummary().findings().forEach(this::addFinding);
+    report
+        .findingSummary()
+        .warnings()
+        .forEach(it -> add("<section class=\"doubt\">%s</section>\n", it));
   }
 
-  private void addFinding(TrackedFinding each) {
-    FindingText words = new FindingText(each);
+  private void addFinding(TrackedFinding finding) {
+    FindingText findingText = new FindingText(finding);
     String colour =
-        switch (each.status()) {
+        switch (finding.status()) {
           case NEW, RETURNED -> "bad";
           case GONE -> "good";
-          case KNOWN -> each.quarantine().isPresent() ? "plain" : "doubt";
+          case KNOWN -> finding.quarantine().isPresent() ? "plain" : "doubt";
         };
     add(
         "<section class=\"%s\">\n<h3><span class=\"%s\">%s</span> · %s</h3>\n",
-        colour, colour, each.status().label(), words.title(report));
+        colour, colour, finding.status().label(), findingText.title(report));
     add(
         "<p><code class=\"nights\" title=\"failure rate by night, the latest last\">%s</code> %s,"
             + " %s <code class=\"soft\">%s</code></p>\n",
-        words.picture(), words.rate(), words.commits(), "[" + each.fingerprint() + "]");
-    each.quarantine().ifPresent(how -> add("<p class=\"soft\">%s</p>\n", how));
-    words
+        findingText.sparkline(),
+        findingText.rate(),
+        findingText.commitRange(),
+        "[" + finding.fingerprint() + "]");
+    finding.quarantine().ifPresent(description -> add("<p class=\"soft\">%s</p>\n", description));
+    findingText
         .nextSteps(report)
         .forEach(
             (label, line) -> add("<p class=\"soft\">To %s it:</p>\n<pre>%s</pre>\n", label, line));
@@ -149,52 +155,54 @@ public final class HtmlSummary {
     };
   }
 
-  private void failures() {
-    List<FailureGroup> bad = FailureGroup.of(report.failures());
-    if (bad.isEmpty()) {
+  private void addFailures() {
+    List<FailureGroup> failureGroups = FailureGroup.of(report.failures());
+    if (failureGroups.isEmpty()) {
       return;
     }
     add("<h2>What failed</h2>\n");
-    bad.stream().limit(SHOWN_MAX).forEach(this::addFailure);
-    if (bad.size() > SHOWN_MAX) {
-      add("<p>%s more are in <code>suite.json</code>.</p>\n", bad.size() - SHOWN_MAX);
+    failureGroups.stream().limit(SHOWN_MAX).forEach(this::addFailure);
+    if (failureGroups.size() > SHOWN_MAX) {
+      add("<p>%s more are in <code>suite.json</code>.</p>\n", failureGroups.size() - SHOWN_MAX);
     }
   }
 
   private void addFailure(FailureGroup group) {
-    CaseReport each = group.first();
+    CaseReport caseReport = group.first();
     String colour =
-        each.status() == CaseStatus.VIOLATION || each.status() == CaseStatus.ERROR
+        caseReport.status() == CaseStatus.VIOLATION || caseReport.status() == CaseStatus.ERROR
             ? "bad"
             : "doubt";
     add("<section class=\"%s\">\n", colour);
-    add("<h3>%s: %s</h3>\n", each.testCase().store(), each.testCase().title());
-    add("<p><b class=\"%s\">%s</b></p>\n", colour, meaning(each));
-    each.why().stream().limit(WHY_MAX).forEach(why -> add("<p>%s</p>\n", why));
-    each.finding()
-        .ifPresent(
-            finding -> add("<p class=\"soft\">%s</p>\n", CaseReportDetails.knownSince(finding)));
+    add("<h3>%s: %s</h3>\n", caseReport.testCase().store(), caseReport.testCase().title());
+    add("<p><b class=\"%s\">%s</b></p>\n", colour, explanation(caseReport));
+    caseReport.allReasons().stream().limit(REASONS_MAX).forEach(why -> add("<p>%s</p>\n", why));
+    caseReport
+        .finding()
+        .ifPresent(finding ->
+            add("<p class=\"soft\">%s</p>\n", CaseReportDetails.describeFinding(finding)));
     group.othersInWords().ifPresent(others -> add("<p class=\"soft\">%s</p>\n", others));
-    each.folder()
+    caseReport
+        .folder()
         .ifPresent(run ->
             add(
                 "<p><a href=\"%s\">Report: what the clients saw, and the faults</a></p>\n",
-                runs + run + "/report.html"));
-    add("<p class=\"soft\">To repeat it:</p>\n<pre>%s</pre>\n", each.command());
+                runsFolder + run + "/report.html"));
+    add("<p class=\"soft\">To repeat it:</p>\n<pre>%s</pre>\n", caseReport.command());
     add("</section>\n");
   }
 
   private String worstFailure() {
-    Set<Optional<StoreFailure>> found =
+    Set<Optional<StoreFailure>> storeFailures =
         report.cases().stream()
             .filter(each -> each.status() == CaseStatus.VIOLATION)
             .filter(each -> !isLogReport(each))
             .map(HtmlSummary::failure)
             .collect(Collectors.toSet());
-    if (found.contains(Optional.<StoreFailure>empty())) {
+    if (storeFailures.contains(Optional.<StoreFailure>empty())) {
       return "the store gave wrong answers";
     }
-    return found.contains(Optional.of(StoreFailure.DID_NOT_RECOVER))
+    return storeFailures.contains(Optional.of(StoreFailure.DID_NOT_RECOVER))
         ? "the store did not recover"
         : "a server failed";
   }
@@ -202,39 +210,41 @@ public final class HtmlSummary {
   /**
    * The failure of the store that the last attempt found, unless it is a violation of its model.
    */
-  private static Optional<StoreFailure> failure(CaseReport each) {
-    return each.finding().flatMap(finding -> StoreFailure.named(finding.anomaly()));
+  private static Optional<StoreFailure> failure(CaseReport caseReport) {
+    return caseReport.finding().flatMap(finding -> StoreFailure.named(finding.anomaly()));
   }
 
-  private static boolean isLogReport(CaseReport each) {
-    return each.finding()
-        .filter(it -> it.anomaly().equals(Finding.Kind.LOG_REPORT.words()))
+  private static boolean isLogReport(CaseReport caseReport) {
+    return caseReport
+        .finding()
+        .filter(it -> it.anomaly().equals(Finding.Kind.LOG_REPORT.displayName()))
         .isPresent();
   }
 
-  private static String meaning(CaseReport each) {
-    boolean isFound = each.status() == CaseStatus.VIOLATION || each.status() == CaseStatus.UNKNOWN;
-    return failure(each)
-        .filter(failure -> isFound)
+  private static String explanation(CaseReport caseReport) {
+    boolean mayHaveFinding =
+        caseReport.status() == CaseStatus.VIOLATION || caseReport.status() == CaseStatus.UNKNOWN;
+    return failure(caseReport)
+        .filter(failure -> mayHaveFinding)
         .map(StoreFailure::sentence)
         .orElseGet(() ->
-            isFound && isLogReport(each)
+            mayHaveFinding && isLogReport(caseReport)
                 ? "A server has logged an error that it must not have."
-                : meaning(each.status()));
+                : explanation(caseReport.status()));
   }
 
-  private static String meaning(CaseStatus standing) {
-    return switch (standing) {
+  private static String explanation(CaseStatus status) {
+    return switch (status) {
       case VIOLATION -> "Clients got answers that no correct store gives.";
       case MISSED -> "A bug that was planted on purpose was not found.";
       case UNKNOWN -> "No verdict: something could not be checked or verified.";
       case ERROR -> "The test could not be run.";
       case QUARANTINED -> "A known failure, which does not count until its quarantine expires.";
-      case PASSED, UNAVAILABLE, NOT_RUN -> standing.label();
+      case PASSED, UNAVAILABLE, NOT_RUN -> status.label();
     };
   }
 
-  private void notTested() {
+  private void addNotTested() {
     report
         .notTested()
         .forEach((store, limits) -> {
@@ -244,7 +254,7 @@ public final class HtmlSummary {
         });
   }
 
-  private void tests() {
+  private void addTestTable() {
     add("<h2>All tests</h2>\n<div class=\"scroll\"><table>\n");
     add("<tr><th>store<th>test<th>passed<th>other results<th>faults proven</tr>\n");
     for (CasesDifferingInSeed row : CasesDifferingInSeed.of(report.cases())) {
@@ -255,21 +265,21 @@ public final class HtmlSummary {
             row.title(),
             row.passed(),
             row.ran(),
-            row.otherwise(),
+            row.otherResults(),
             row.faults().proven(),
-            row.faults().begun());
+            row.faults().injected());
       }
     }
     add("</table></div>\n");
   }
 
-  private void notRun() {
-    List<CaseReport> left = report.leftOut();
-    if (left.isEmpty()) {
+  private void addSkippedCases() {
+    List<CaseReport> skipped = report.skippedCases();
+    if (skipped.isEmpty()) {
       return;
     }
-    add("<details><summary>%s not run</summary>\n<ul>\n", left.size());
-    for (CaseReport each : left.subList(0, Math.min(SHOWN_MAX, left.size()))) {
+    add("<details><summary>%s not run</summary>\n<ul>\n", skipped.size());
+    for (CaseReport each : skipped.subList(0, Math.min(SHOWN_MAX, skipped.size()))) {
       add("<li>%s: %s</li>\n", each.testCase().title(), each.reason());
     }
     add("</ul></details>\n");

@@ -4,28 +4,30 @@ import minos.quarantine.Quarantine;
 import minos.suite.finding.TrackedFinding;
 
 /**
- * Writes the {@code README.md} of a finding: the text of an issue. All that may come from a server
- * stands in a code block, where GitHub makes no links and notifies nobody.
+ * Writes the {@code README.md} of a finding, to be used as the text of an issue. Anything that may
+ * come from a server goes into a code block, where GitHub creates no links and notifies nobody.
  */
 public final class IssueText {
   private IssueText() {}
 
   /**
-   * @param folder of all findings, relative to where the suite runs
+   * Returns the Markdown for a finding.
+   *
+   * @param folder the findings folder, relative to where the suite runs
    */
   public static String of(TrackedFinding finding, String folder) {
     FindingText text = new FindingText(finding);
     StringBuilder page =
         new StringBuilder(
             "# Finding %s: %s\n\n"
-                .formatted(finding.fingerprint(), finding.key().symptom().kind().words()));
+                .formatted(finding.fingerprint(), finding.key().symptom().kind().displayName()));
     page.append(
-        block(
+        codeBlock(
             finding.store()
                 + ": "
                 + finding.example().inWords()
                 + "\n\n"
-                + finding.example().why()));
+                + finding.example().reason()));
     page.append(
 """
 - Status: %s
@@ -37,31 +39,31 @@ public final class IssueText {
                 finding.status().label(),
                 finding.span().first().date(),
                 finding.span().last().date(),
-                finding.span().first().commit().map(any -> "; " + text.commits()).orElse(""),
+                finding.span().first().commit().map(any -> "; " + text.commitRange()).orElse(""),
                 text.rate(),
-                text.picture()));
+                text.sparkline()));
     finding
         .example()
         .scenario()
         .ifPresent(scenario ->
             page.append("## How to repeat it\n\n")
-                .append(block(text.replay("minos", folder).orElseThrow()))
+                .append(codeBlock(text.replayCommand("minos", folder).orElseThrow()))
                 .append(
-                    scenario.failed() > 0
+                    scenario.failedRuns() > 0
                         ? "This scenario failed in " + finding.example().scenarioRate().inWords()
                         : "The failed run could not be shrunk yet, and may pass when it is"
                             + " repeated")
                 .append(":\n\n")
-                .append(block(String.join("\n", scenario.about()))));
+                .append(codeBlock(String.join("\n", scenario.description()))));
     if (finding.isOpen()) {
       page.append("## Quarantine\n\n")
           .append(
               finding
                   .quarantine()
-                  .map(IssueText::block)
+                  .map(IssueText::codeBlock)
                   .orElse(
                       "To accept it until it is fixed, add this to the store's description:\n\n"
-                          + block(
+                          + codeBlock(
                               "quarantine:\n  "
                                   + Quarantine.lineToPaste(
                                       finding.fingerprint(), finding.span().last().date()))));
@@ -69,7 +71,7 @@ public final class IssueText {
     return page.toString().strip() + "\n";
   }
 
-  private static String block(String content) {
+  private static String codeBlock(String content) {
     String fence = "```";
     while (content.contains(fence)) {
       fence += "`";

@@ -25,14 +25,14 @@ public final class JUnitXml {
   private final XMLStreamWriter xml;
 
   /** Problems that belong to no single case. */
-  private final List<String> findings;
+  private final List<String> suiteProblems;
 
   private JUnitXml(SuiteReport report, XMLStreamWriter xml) {
     this.report = report;
     this.xml = xml;
-    this.findings = new ArrayList<>(report.findings());
+    this.suiteProblems = new ArrayList<>(report.problems());
     if (!report.complete()) {
-      findings.add("The suite was interrupted before it finished.");
+      suiteProblems.add("The suite was interrupted before it finished.");
     }
   }
 
@@ -62,7 +62,7 @@ public final class JUnitXml {
     </testsuites>
     """
         .formatted(
-            harmless(why)
+            sanitize(why)
                 .replace("&", "&amp;")
                 .replace("<", "&lt;")
                 .replace("\"", "&quot;")
@@ -74,45 +74,45 @@ public final class JUnitXml {
     open(0, "testsuites");
     open(1, "testsuite", "name", report.request().suite());
     long failures = report.count(CaseStatus.VIOLATION) + report.count(CaseStatus.MISSED);
-    attributes("tests", report.cases().size() + findings.size());
-    attributes("failures", failures + findings.size());
+    attributes("tests", report.cases().size() + suiteProblems.size());
+    attributes("failures", failures + suiteProblems.size());
     attributes("errors", report.count(CaseStatus.UNKNOWN) + report.count(CaseStatus.ERROR));
-    attributes("skipped", report.count(CaseStatus.QUARANTINED) + report.leftOut().size());
-    attributes("time", seconds(report.wall()));
+    attributes("skipped", report.count(CaseStatus.QUARANTINED) + report.skippedCases().size());
+    attributes("time", seconds(report.wallTime()));
     attributes("timestamp", report.started().toString().replaceAll("\\.\\d+Z$|Z$", ""));
     open(3, "properties");
     for (Map.Entry<String, String> version : report.versions().entrySet()) {
       empty(4, "property", "name", version.getKey(), "value", version.getValue());
     }
     close(3);
-    for (CaseReport each : report.cases()) {
-      testcase(each);
+    for (CaseReport caseReport : report.cases()) {
+      writeTestCase(caseReport);
     }
-    // Findings are test cases, since CI systems show only these.
-    for (int i = 0; i < findings.size(); i++) {
+    // These problems are written as test cases, since CI systems show nothing else.
+    for (int i = 0; i < suiteProblems.size(); i++) {
       openCase(report.request().suite(), "finding " + (i + 1), Duration.ZERO);
-      leaf("failure", "finding", findings.get(i), "");
+      leaf("failure", "finding", suiteProblems.get(i), "");
       close(2);
     }
     close(1);
     close(0);
-    line(0);
+    newLine(0);
     xml.writeEndDocument();
   }
 
-  private void testcase(CaseReport each) throws XMLStreamException {
+  private void writeTestCase(CaseReport caseReport) throws XMLStreamException {
     openCase(
-        each.testCase().storeClassname(),
-        each.testCase().title(),
-        each.last().map(last -> last.times().wall()).orElse(Duration.ZERO));
-    switch (each.status()) {
-      case PASSED -> flaky(each);
-      case VIOLATION, MISSED -> problem("failure", each);
-      case UNKNOWN, ERROR -> problem("error", each);
+        caseReport.testCase().storeClassname(),
+        caseReport.testCase().title(),
+        caseReport.lastAttempt().map(last -> last.times().wallTime()).orElse(Duration.ZERO));
+    switch (caseReport.status()) {
+      case PASSED -> writeFlakyAttempts(caseReport);
+      case VIOLATION, MISSED -> writeProblem("failure", caseReport);
+      case UNKNOWN, ERROR -> writeProblem("error", caseReport);
       case QUARANTINED, UNAVAILABLE, NOT_RUN ->
-          empty(3, "skipped", "message", each.status().label() + ": " + each.reason());
+          empty(3, "skipped", "message", caseReport.status().label() + ": " + caseReport.reason());
     }
-    facts(CaseReportDetails.of(each));
+    writeFacts(CaseReportDetails.of(caseReport));
     close(2);
   }
 
@@ -121,17 +121,18 @@ public final class JUnitXml {
   }
 
   /** Puts the reason and the command first, since CI systems show only the first lines. */
-  private void problem(String element, CaseReport each) throws XMLStreamException {
-    String type = each.status().label();
-    String details = "\n" + String.join("\n", CaseReportDetails.lines(each)) + "\n";
-    leaf(element, type, each.why().stream().findFirst().orElse(type), details);
+  private void writeProblem(String element, CaseReport caseReport) throws XMLStreamException {
+    String type = caseReport.status().label();
+    String details = "\n" + String.join("\n", CaseReportDetails.lines(caseReport)) + "\n";
+    leaf(element, type, caseReport.allReasons().stream().findFirst().orElse(type), details);
   }
 
-  private void flaky(CaseReport each) throws XMLStreamException {
-    if (each.testCase().replay().isPresent()) {
+  private void writeFlakyAttempts(CaseReport caseReport) throws XMLStreamException {
+    if (caseReport.testCase().replay().isPresent()) {
       return;
     }
-    for (CaseRunResult attempt : each.attempts().subList(0, each.attempts().size() - 1)) {
+    for (CaseRunResult attempt :
+        caseReport.attempts().subList(0, caseReport.attempts().size() - 1)) {
       leaf("flakyError", attempt.ending().label(), attempt.reason(), "");
     }
   }
@@ -140,45 +141,45 @@ public final class JUnitXml {
    * Writes facts to the output of the case in a form that several CI systems parse: strict readers
    * reject properties of a case.
    */
-  private void facts(Map<String, String> facts) throws XMLStreamException {
+  private void writeFacts(Map<String, String> facts) throws XMLStreamException {
     open(3, "system-out");
     for (Map.Entry<String, String> fact : facts.entrySet()) {
-      xml.writeCharacters(harmless("\n[[PROPERTY|" + fact.getKey() + "=" + fact.getValue() + "]]"));
+      xml.writeCharacters(sanitize("\n[[PROPERTY|" + fact.getKey() + "=" + fact.getValue() + "]]"));
     }
     close(3);
   }
 
-  private void line(int depth) throws XMLStreamException {
+  private void newLine(int depth) throws XMLStreamException {
     xml.writeCharacters("\n" + "  ".repeat(depth));
   }
 
   private void leaf(String element, String type, String message, String text)
       throws XMLStreamException {
     open(3, element, "type", type, "message", message);
-    xml.writeCharacters(harmless(text));
+    xml.writeCharacters(sanitize(text));
     xml.writeEndElement();
   }
 
   private void open(int depth, String element, Object... attributes) throws XMLStreamException {
-    line(depth);
+    newLine(depth);
     xml.writeStartElement(element);
     attributes(attributes);
   }
 
   private void empty(int depth, String element, Object... attributes) throws XMLStreamException {
-    line(depth);
+    newLine(depth);
     xml.writeEmptyElement(element);
     attributes(attributes);
   }
 
   private void close(int depth) throws XMLStreamException {
-    line(depth);
+    newLine(depth);
     xml.writeEndElement();
   }
 
   private void attributes(Object... namesAndValues) throws XMLStreamException {
     for (int i = 0; i < namesAndValues.length; i += 2) {
-      xml.writeAttribute(namesAndValues[i].toString(), harmless(namesAndValues[i + 1].toString()));
+      xml.writeAttribute(namesAndValues[i].toString(), sanitize(namesAndValues[i + 1].toString()));
     }
   }
 
@@ -187,7 +188,7 @@ public final class JUnitXml {
   }
 
   /** Removes characters that XML 1.0 does not allow, which may come from histories. */
-  private static String harmless(String text) {
+  private static String sanitize(String text) {
     return text.replaceAll("[^\\n\\t\\x20-\\x{D7FF}\\x{E000}-\\x{FFFD}\\x{10000}-\\x{10FFFF}]", "");
   }
 }

@@ -17,7 +17,7 @@ public final class MarkdownSummary {
   /** The size limit in bytes, which leaves space for other steps of the same job. */
   static final int BYTES_MAX = 900_000;
 
-  private static final int CELL_MAX = 300;
+  private static final int CELL_CHARS_MAX = 300;
 
   private final StringBuilder page = new StringBuilder();
   private final int bytesMax;
@@ -34,106 +34,118 @@ public final class MarkdownSummary {
   /** Writes the report with another size limit; counts the rows that do not fit. */
   static String of(SuiteReport report, int bytesMax) {
     MarkdownSummary summary = new MarkdownSummary(bytesMax);
-    summary.head(report);
-    summary.tracked(report);
-    summary.failures(report);
-    summary.notTested(report);
-    summary.groups(report);
-    summary.notRun(report);
+    summary.addHeader(report);
+    summary.addFindings(report);
+    summary.addFailures(report);
+    summary.addNotTested(report);
+    summary.addTestTable(report);
+    summary.addSkippedCases(report);
     return summary.page.toString();
   }
 
-  private void head(SuiteReport report) {
+  private void addHeader(SuiteReport report) {
     SuiteReport.Request request = report.request();
-    add("## " + sign(report) + " " + text(request.suite()) + ": " + report.inWords() + "\n\n");
+    add(
+        "## "
+            + verdictSymbol(report)
+            + " "
+            + escape(request.suite())
+            + ": "
+            + report.inWords()
+            + "\n\n");
     add(
         "%s%s%s, Minos %s\n\n"
             .formatted(
-                SuiteReport.readable(report.wall()),
-                request.budget().map(budget -> " of " + SuiteReport.readable(budget)).orElse(""),
+                SuiteReport.formatDuration(report.wallTime()),
+                request
+                    .budget()
+                    .map(budget -> " of " + SuiteReport.formatDuration(budget))
+                    .orElse(""),
                 request.shard().map(shard -> ", shard " + shard.label()).orElse(""),
-                text(report.versions().getOrDefault("minos", ""))));
-    for (String finding : report.findings()) {
-      add("- **" + text(finding) + "**\n");
+                escape(report.versions().getOrDefault("minos", ""))));
+    for (String finding : report.problems()) {
+      add("- **" + escape(finding) + "**\n");
     }
   }
 
-  private void tracked(SuiteReport report) {
-    FindingText.headline(report.tracked())
+  private void addFindings(SuiteReport report) {
+    FindingText.headline(report.findingSummary())
         .ifPresent(counts -> add("\n**Findings: " + counts + "**\n"));
     List<String> rows =
-        report.tracked().findings().stream().map(each -> row(each, report)).toList();
+        report.findingSummary().findings().stream().map(each -> row(each, report)).toList();
     if (!rows.isEmpty()) {
-      table("| | finding | nights | commits | next |\n|---|---|---|---|---|\n", rows);
+      addTable("| | finding | nights | commits | next |\n|---|---|---|---|---|\n", rows);
     }
-    report.tracked().warnings().forEach(warning -> add("\n⚠️ " + code(warning) + "\n"));
+    report.findingSummary().warnings().forEach(warning -> add("\n⚠️ " + code(warning) + "\n"));
   }
 
-  private static String row(TrackedFinding each, SuiteReport report) {
-    FindingText words = new FindingText(each);
+  private static String row(TrackedFinding finding, SuiteReport report) {
+    FindingText findingText = new FindingText(finding);
     StringJoiner next = new StringJoiner("<br>");
-    each.quarantine().map(MarkdownSummary::text).ifPresent(next::add);
-    words.nextSteps(report).forEach((label, line) -> next.add(label + ": " + code(line)));
+    finding.quarantine().map(MarkdownSummary::escape).ifPresent(next::add);
+    findingText.nextSteps(report).forEach((label, line) -> next.add(label + ": " + code(line)));
     return "| %s | %s %s | %s %s | %s | %s |\n"
         .formatted(
-            each.status().label(),
-            each.fingerprint(),
-            code(words.title(report)),
-            code(words.picture()),
-            words.rate(),
-            text(words.commits()),
+            finding.status().label(),
+            finding.fingerprint(),
+            code(findingText.title(report)),
+            code(findingText.sparkline()),
+            findingText.rate(),
+            escape(findingText.commitRange()),
             next);
   }
 
-  private void failures(SuiteReport report) {
-    List<CaseReport> bad = report.failures();
-    if (bad.isEmpty()) {
+  private void addFailures(SuiteReport report) {
+    List<CaseReport> failedCases = report.failures();
+    if (failedCases.isEmpty()) {
       return;
     }
     List<String> rows = new ArrayList<>();
-    for (FailureGroup group : FailureGroup.of(bad)) {
+    for (FailureGroup group : FailureGroup.of(failedCases)) {
       CaseReport each = group.first();
       rows.add(
           "| %s | %s<br>%s | %s%s%s | %s |\n"
               .formatted(
                   each.status().label(),
-                  text(each.testCase().storeClassname()),
-                  text(each.testCase().title()),
-                  text(String.join(" ", each.why())),
+                  escape(each.testCase().storeClassname()),
+                  escape(each.testCase().title()),
+                  escape(String.join(" ", each.allReasons())),
                   each.finding()
-                      .map(finding -> "<br>" + text(CaseReportDetails.knownSince(finding)))
+                      .map(finding -> "<br>" + escape(CaseReportDetails.describeFinding(finding)))
                       .orElse(""),
-                  group.othersInWords().map(others -> "<br>" + text(others)).orElse(""),
+                  group.othersInWords().map(others -> "<br>" + escape(others)).orElse(""),
                   code(each.command())));
     }
-    table("| | case | why | again |\n|---|---|---|---|\n", rows);
+    addTable("| | case | why | again |\n|---|---|---|---|\n", rows);
   }
 
-  private void notTested(SuiteReport report) {
+  private void addNotTested(SuiteReport report) {
     report
         .notTested()
         .forEach((store, limits) ->
-            table(
-                "Not tested in any case of " + text(store) + ":\n\n",
-                limits.stream().map(limit -> "- " + text(limit) + "\n").toList()));
+            addTable(
+                "Not tested in any case of " + escape(store) + ":\n\n",
+                limits.stream().map(limit -> "- " + escape(limit) + "\n").toList()));
   }
 
-  private void groups(SuiteReport report) {
+  private void addTestTable(SuiteReport report) {
     List<String> rows =
         CasesDifferingInSeed.of(report.cases()).stream()
             .map(row ->
                 "| %s | %s | %d of %d | %s | %s | %s | %s |\n"
                     .formatted(
-                        text(row.classname()),
-                        text(row.title()),
+                        escape(row.classname()),
+                        escape(row.title()),
                         row.passed(),
                         row.ran(),
-                        row.otherwise(),
-                        share(row.faults().proven(), row.faults().begun()),
-                        share(row.faults().healed(), row.faults().begun()),
-                        row.recovery().isPresent() ? row.recovery().getAsLong() + " ms" : ""))
+                        row.otherResults(),
+                        share(row.faults().proven(), row.faults().injected()),
+                        share(row.faults().healed(), row.faults().injected()),
+                        row.recoveryMillis().isPresent()
+                            ? row.recoveryMillis().getAsLong() + " ms"
+                            : ""))
             .toList();
-    table(
+    addTable(
         """
         | workload | test | passed | other results | faults proven | healed | recovery |
         |---|---|---|---|---|---|---|
@@ -145,24 +157,24 @@ public final class MarkdownSummary {
     return all == 0 ? "" : part + " of " + all;
   }
 
-  private void notRun(SuiteReport report) {
+  private void addSkippedCases(SuiteReport report) {
     List<String> rows =
-        report.leftOut().stream()
+        report.skippedCases().stream()
             .map(each ->
                 "- "
-                    + text(each.testCase().storeClassname() + " " + each.testCase().title())
+                    + escape(each.testCase().storeClassname() + " " + each.testCase().title())
                     + ": "
-                    + text(each.reason())
+                    + escape(each.reason())
                     + "\n")
             .toList();
     if (!rows.isEmpty()) {
-      table("<details><summary>" + rows.size() + " not run</summary>\n\n", rows);
+      addTable("<details><summary>" + rows.size() + " not run</summary>\n\n", rows);
       add("\n</details>\n");
     }
   }
 
   /** Adds the rows that fit, and the number of those that do not. */
-  private void table(String head, List<String> rows) {
+  private void addTable(String head, List<String> rows) {
     if (!fits(head)) {
       return;
     }
@@ -176,20 +188,20 @@ public final class MarkdownSummary {
     }
   }
 
-  private boolean fits(String more) {
-    return bytes + length(more) + CELL_MAX <= bytesMax;
+  private boolean fits(String markdown) {
+    return bytes + length(markdown) + CELL_CHARS_MAX <= bytesMax;
   }
 
-  private void add(String more) {
-    page.append(more);
-    bytes += length(more);
+  private void add(String markdown) {
+    page.append(markdown);
+    bytes += length(markdown);
   }
 
   private static int length(String text) {
     return text.getBytes(StandardCharsets.UTF_8).length;
   }
 
-  private static String sign(SuiteReport report) {
+  private static String verdictSymbol(SuiteReport report) {
     return switch (report.verdict()) {
       case VALID -> "✅";
       case INVALID, ERROR -> "❌";
@@ -198,8 +210,8 @@ public final class MarkdownSummary {
   }
 
   /** Escapes markup in values, which may come from histories. */
-  private static String text(String value) {
-    return cut(value)
+  private static String escape(String value) {
+    return truncate(value)
         .replace("&", "&amp;")
         .replace("<", "&lt;")
         .replaceAll("([\\\\`*_\\[\\]|#~])", "\\\\$1")
@@ -208,16 +220,16 @@ public final class MarkdownSummary {
 
   /** Formats text as code, even if it contains backticks. */
   static String code(String value) {
-    String text = cut(value).replace("|", "\\|").replaceAll("\\s+", " ");
+    String text = truncate(value).replace("|", "\\|").replaceAll("\\s+", " ");
     String fence = "`";
     while (text.contains(fence)) {
       fence += "`";
     }
-    boolean touches = text.startsWith("`") || text.endsWith("`");
-    return touches ? fence + " " + text + " " + fence : fence + text + fence;
+    boolean needsPadding = text.startsWith("`") || text.endsWith("`");
+    return needsPadding ? fence + " " + text + " " + fence : fence + text + fence;
   }
 
-  private static String cut(String value) {
-    return value.length() <= CELL_MAX ? value : value.substring(0, CELL_MAX - 1) + "…";
+  private static String truncate(String value) {
+    return value.length() <= CELL_CHARS_MAX ? value : value.substring(0, CELL_CHARS_MAX - 1) + "…";
   }
 }

@@ -43,8 +43,8 @@ public final class SuiteJson {
         .put("started", report.started().toString());
     request.shard().ifPresent(shard -> root.put("shard", shard.label()));
     request.budget().ifPresent(budget -> root.put("budgetMillis", budget.toMillis()));
-    request.mustRun().ifPresent(mustRun -> fill(root.putObject(MUST_RUN), mustRun));
-    root.put("wallMillis", report.wall().toMillis()).put("complete", report.complete());
+    request.mustRun().ifPresent(mustRun -> writeFields(root.putObject(MUST_RUN), mustRun));
+    root.put("wallMillis", report.wallTime().toMillis()).put("complete", report.complete());
     if (report.complete()) {
       root.put("verdict", report.verdict().label()).put("exitCode", report.verdict().exitCode());
     }
@@ -53,11 +53,11 @@ public final class SuiteJson {
     ObjectNode counts = root.putObject("counts");
     Stream.of(CaseStatus.values())
         .forEach(status -> counts.put(status.label(), report.count(status)));
-    report.findings().forEach(root.putArray("findings")::add);
-    FindingJson.fill(root, report.tracked());
+    report.problems().forEach(root.putArray("findings")::add);
+    FindingJson.writeFields(root, report.findingSummary());
     var cases = root.putArray("cases");
-    report.cases().forEach(each -> fill(cases.addObject(), each));
-    return JsonTrees.text(root);
+    report.cases().forEach(each -> writeFields(cases.addObject(), each));
+    return JsonTrees.prettyPrint(root);
   }
 
   /**
@@ -69,35 +69,35 @@ public final class SuiteJson {
    */
   public static SuiteReport read(String source, String text) {
     JsonNode root = StoredJsonFormat.SUITE.read(source, text);
-    String suite = JsonTrees.requiredText(root, "suite");
+    String suite = JsonTrees.requiredString(root, "suite");
     List<CaseReport> cases = new ArrayList<>();
     root.path("cases").forEach(each -> cases.add(caseReport(suite, each)));
     return new SuiteReport(
         new SuiteReport.Request(
             suite,
-            JsonTrees.requiredText(root, "file"),
-            JsonTrees.requiredText(root, "digest"),
+            JsonTrees.requiredString(root, "file"),
+            JsonTrees.requiredString(root, "digest"),
             optional(root, "shard").map(shard -> SuiteShard.parse(shard, Map.of())),
             Optional.of(root.path("budgetMillis"))
                 .filter(JsonNode::isNumber)
                 .map(millis -> Duration.ofMillis(millis.asLong())),
             Optional.of(root.path(MUST_RUN)).filter(JsonNode::isObject).map(SuiteJson::mustRun)),
-        Instant.parse(JsonTrees.requiredText(root, "started")),
+        Instant.parse(JsonTrees.requiredString(root, "started")),
         Duration.ofMillis(root.path("wallMillis").asLong()),
         root.path("complete").asBoolean(),
-        JsonTrees.textFields(root.path("versions")),
-        JsonTrees.texts(root.path("findings")),
+        JsonTrees.stringFields(root.path("versions")),
+        JsonTrees.strings(root.path("findings")),
         cases,
         FindingJson.summary(root));
   }
 
-  private static void fill(ObjectNode node, RequiredCases mustRun) {
+  private static void writeFields(ObjectNode node, RequiredCases mustRun) {
     node.put("share", mustRun.share());
     mustRun.cases().forEach(node.putArray("cases")::add);
   }
 
   private static RequiredCases mustRun(JsonNode node) {
-    return new RequiredCases(node.path("share").asDouble(), JsonTrees.texts(node.path("cases")));
+    return new RequiredCases(node.path("share").asDouble(), JsonTrees.strings(node.path("cases")));
   }
 
   static JsonNode parse(String text) {
@@ -108,52 +108,53 @@ public final class SuiteJson {
     }
   }
 
-  private static void fill(ObjectNode node, CaseReport report) {
-    SuiteCase one = report.testCase();
-    node.put("classname", one.classname())
-        .put("name", one.name())
-        .put("group", one.group())
-        .put("store", one.store())
-        .put("title", one.title())
-        .put("where", one.where());
+  private static void writeFields(ObjectNode node, CaseReport report) {
+    SuiteCase testCase = report.testCase();
+    node.put("classname", testCase.classname())
+        .put("name", testCase.name())
+        .put("group", testCase.group())
+        .put("store", testCase.store())
+        .put("title", testCase.title())
+        .put("where", testCase.location());
     ObjectNode options = node.putObject("options");
-    one.options().forEach(options::put);
-    node.put("expects", one.expects().name().toLowerCase(Locale.ROOT))
-        .put("ifAvailable", one.ifAvailable())
+    testCase.options().forEach(options::put);
+    node.put("expects", testCase.expectation().name().toLowerCase(Locale.ROOT))
+        .put("ifAvailable", testCase.ifAvailable())
         .put("command", report.command())
         .put("standing", report.status().label());
-    one.replay()
+    testCase
+        .replay()
         .ifPresent(it -> node.put("replays", it.fingerprint()).put("weakened", it.isWeakened()));
-    if (one.attempts() > 1) {
-      node.put(ATTEMPTS_MAX, one.attempts());
+    if (testCase.attempts() > 1) {
+      node.put(ATTEMPTS_MAX, testCase.attempts());
     }
     if (!report.reason().isEmpty()) {
       node.put("reason", report.reason());
     }
     var attempts = node.putArray("attempts");
-    report.attempts().forEach(attempt -> AttemptJson.fill(attempts.addObject(), attempt));
+    report.attempts().forEach(attempt -> AttemptJson.writeFields(attempts.addObject(), attempt));
   }
 
   private static CaseReport caseReport(String suite, JsonNode node) {
-    SuiteCase plain =
+    SuiteCase baseCase =
         new SuiteCase(
                 suite,
-                JsonTrees.requiredText(node, "name"),
-                JsonTrees.textFields(node.path("options")),
+                JsonTrees.requiredString(node, "name"),
+                JsonTrees.stringFields(node.path("options")),
                 SuiteCase.Expectation.valueOf(
-                    JsonTrees.requiredText(node, "expects").toUpperCase(Locale.ROOT)),
+                    JsonTrees.requiredString(node, "expects").toUpperCase(Locale.ROOT)),
                 node.path("ifAvailable").asBoolean(),
-                JsonTrees.requiredText(node, "where"))
+                JsonTrees.requiredString(node, "where"))
             .withAttempts(node.path(ATTEMPTS_MAX).asInt(1))
             .withReplay(
                 optional(node, "replays")
                     .map(it -> new SuiteCase.Replay(it, node.path("weakened").asBoolean())));
-    SuiteCase one = optional(node, "store").map(plain::withStoreName).orElse(plain);
+    SuiteCase testCase = optional(node, "store").map(baseCase::withStoreName).orElse(baseCase);
     List<CaseRunResult> attempts = new ArrayList<>();
     node.path("attempts").forEach(attempt -> attempts.add(AttemptJson.read(attempt)));
     return new CaseReport(
-        one,
-        CaseStatus.labelled(JsonTrees.requiredText(node, "standing")),
+        testCase,
+        CaseStatus.fromLabel(JsonTrees.requiredString(node, "standing")),
         optional(node, "reason").orElse(""),
         attempts);
   }

@@ -25,51 +25,58 @@ import minos.suite.finding.Symptom;
 import minos.suite.finding.TrackedFinding;
 
 /**
- * Decides which finding a failure is, and whether it is quarantined. It learns from each run of a
- * night, so its answers are final only when all were added. Not thread-safe.
+ * Decides which finding a failure belongs to, and whether that finding is quarantined. Every run of
+ * a night adds information, so the answers are final only after all runs have been added. Not
+ * thread-safe.
  */
 public final class FindingMatcher {
-  /** The largest trigger that is recognized by its fingerprint alone. */
+  /**
+   * The maximum number of fault groups in a trigger that is recognized by its fingerprint alone.
+   */
   private static final int GUESSED_GROUPS_MAX = 3;
 
   private final FindingMemory memory;
   private final List<Quarantine> quarantine;
   private final LocalDate today;
   private final Map<FindingKey, String> fingerprints = new LinkedHashMap<>();
-  private final Map<FindingKey, FailureRate> replays = new HashMap<>();
-  private final Map<FindingKey, Occurrence> shrunk = new HashMap<>();
-  private final Set<FindingKey> recognized = new LinkedHashSet<>();
+  private final Map<FindingKey, FailureRate> replayRates = new HashMap<>();
+  private final Map<FindingKey, Occurrence> shrunkOccurrences = new HashMap<>();
+  private final Set<FindingKey> recognizedFromQuarantine = new LinkedHashSet<>();
 
   /**
-   * @param report of the night so far
+   * Creates a matcher and adds the runs that have already ended.
+   *
+   * @param report the report of the night so far
    */
   public FindingMatcher(FindingMemory memory, SuiteReport report) {
     this.memory = memory.without(report.night());
-    this.quarantine = report.tracked().quarantine();
+    this.quarantine = report.findingSummary().quarantine();
     this.today = report.night().date();
     memory.findings().forEach(it -> fingerprints.put(it.key(), it.fingerprint()));
     report.cases().forEach(each -> each.attempts().forEach(run -> add(each.testCase(), run)));
   }
 
-  /** Those of a run, unless its case has a planted or published bug to find. */
-  public static List<Occurrence> occurrences(SuiteCase one, CaseRunResult run) {
-    return one.expects() == SuiteCase.Expectation.VALID ? run.occurrences() : List.of();
+  /**
+   * Returns the occurrences of a run; none if its case is meant to find a planted or published bug.
+   */
+  public static List<Occurrence> occurrences(SuiteCase testCase, CaseRunResult run) {
+    return testCase.expectation() == SuiteCase.Expectation.VALID ? run.occurrences() : List.of();
   }
 
-  public void add(SuiteCase one, CaseRunResult run) {
-    boolean hasFailed = showsReplayedFinding(one, run);
+  public void add(SuiteCase testCase, CaseRunResult run) {
+    boolean hasFailed = showsReplayedFinding(testCase, run);
     if (hasFailed || run.ending() == CaseRunResult.Ending.VALID) {
-      replayedBy(one)
-          .ifPresent(
-              key -> replays.merge(key, new FailureRate(hasFailed ? 1 : 0, 1), FailureRate::plus));
+      replayedFinding(testCase)
+          .ifPresent(key ->
+              replayRates.merge(key, new FailureRate(hasFailed ? 1 : 0, 1), FailureRate::plus));
     }
-    occurrences(one, run).forEach(this::add);
+    occurrences(testCase, run).forEach(this::add);
   }
 
   public void add(Occurrence occurrence) {
     register(occurrence.key());
     if (occurrence.scenario().isPresent()) {
-      shrunk.put(occurrence.key(), occurrence);
+      shrunkOccurrences.put(occurrence.key(), occurrence);
     }
     if (occurrence.key().isProvisional() && !quarantine.isEmpty()) {
       recognizeQuarantined(occurrence);
@@ -82,9 +89,9 @@ public final class FindingMatcher {
   }
 
   /**
-   * Lets a quarantine work without the folder of findings, as in a gate or after a lost cache. A
-   * failure after kills and clock jumps has only four possible triggers, so each fingerprint is
-   * tried.
+   * Makes a quarantine work without the findings folder, as in a CI gate or after a lost cache. It
+   * tries the fingerprint of each possible trigger: a failure after kills and clock jumps, for
+   * example, has only four.
    */
   private void recognizeQuarantined(Occurrence occurrence) {
     List<List<String>> triggers = new ArrayList<>(List.of(List.of()));
@@ -98,30 +105,31 @@ public final class FindingMatcher {
     triggers.stream()
         .map(it -> new FindingKey(occurrence.symptom(), Optional.of(it)))
         .filter(key -> quarantineOf(key).isPresent())
-        .forEach(recognized::add);
-    recognized.forEach(this::register);
+        .forEach(recognizedFromQuarantine::add);
+    recognizedFromQuarantine.forEach(this::register);
   }
 
-  /** The finding whose own scenario a case replays. */
-  Optional<FindingKey> replayedBy(SuiteCase one) {
-    return one.replay()
+  /** The finding whose original, unweakened scenario a case replays. */
+  Optional<FindingKey> replayedFinding(SuiteCase testCase) {
+    return testCase
+        .replay()
         .filter(it -> !it.isWeakened())
         .flatMap(it -> memory.find(it.fingerprint()))
         .map(TrackedFinding::key);
   }
 
-  public boolean showsReplayedFinding(SuiteCase one, CaseRunResult run) {
-    return replayedBy(one)
+  public boolean showsReplayedFinding(SuiteCase testCase, CaseRunResult run) {
+    return replayedFinding(testCase)
         .filter(
             key -> run.occurrences().stream().anyMatch(it -> it.symptom().isLike(key.symptom())))
         .isPresent();
   }
 
   /**
-   * A failure that was not shrunk belongs to a finding that is still there, if it has its symptom
-   * and its trigger.
+   * Returns the key of the finding that an occurrence belongs to. An occurrence that was not shrunk
+   * belongs to a still present finding if it has the symptom and the trigger of that finding.
    */
-  FindingKey keyOf(SuiteCase one, Occurrence occurrence) {
+  FindingKey keyOf(SuiteCase testCase, Occurrence occurrence) {
     if (!occurrence.symptom().needsTrigger()) {
       return fingerprints.keySet().stream()
           .filter(key -> key.symptom().isLike(occurrence.symptom()))
@@ -134,22 +142,22 @@ public final class FindingMatcher {
       return occurrence.key();
     }
     Comparator<FindingKey> likelihood =
-        Comparator.comparing(this::isStillThere)
-            .thenComparing(key -> replayedBy(one).equals(Optional.of(key)))
+        Comparator.comparing(this::isStillPresent)
+            .thenComparing(key -> replayedFinding(testCase).equals(Optional.of(key)))
             .thenComparing(this::isConfirmed)
-            .thenComparing(key -> occurrence.faults().containsAll(key.trigger().orElseThrow()))
+            .thenComparing(key -> occurrence.faultGroups().containsAll(key.trigger().orElseThrow()))
             .thenComparingInt(key -> key.trigger().orElseThrow().size());
     return fingerprints.keySet().stream()
         .filter(key -> canCause(key, occurrence))
-        .filter(key -> isStillThere(key) || (isConfirmed(key) && !isRare(occurrence)))
+        .filter(key -> isStillPresent(key) || (isConfirmed(key) && !failedToReproduce(occurrence)))
         .max(likelihood)
         .orElse(occurrence.key());
   }
 
   public boolean isKnownTrigger(Symptom symptom, String group) {
     return fingerprints.keySet().stream()
-        .anyMatch(
-            key -> isStillThere(key) && canCause(key, new Occurrence(symptom, "", List.of(group))));
+        .anyMatch(key ->
+            isStillPresent(key) && canCause(key, new Occurrence(symptom, "", List.of(group))));
   }
 
   boolean canCause(FindingKey key, Occurrence occurrence) {
@@ -158,41 +166,52 @@ public final class FindingMatcher {
   }
 
   private List<List<String>> triggers(FindingKey key) {
-    return Optional.ofNullable(shrunk.get(key))
+    return Optional.ofNullable(shrunkOccurrences.get(key))
         .or(() -> memory.find(key).map(TrackedFinding::example))
         .map(Occurrence::triggers)
         .orElse(key.trigger().stream().toList());
   }
 
-  /** A failure that shrinking could not repeat is hardly the return of a bug that it could. */
-  private boolean isRare(Occurrence provisional) {
-    FailureRate rate = shrunk.getOrDefault(provisional.key(), provisional).scenarioRate();
+  /**
+   * Whether shrinking tried and failed to reproduce the failure. Such a failure is unlikely to be
+   * the return of a reproducible bug.
+   */
+  private boolean failedToReproduce(Occurrence provisional) {
+    FailureRate rate =
+        shrunkOccurrences.getOrDefault(provisional.key(), provisional).scenarioRate();
     return rate.failed() == 0 && rate.runs() > 0;
   }
 
   private boolean isConfirmed(FindingKey key) {
-    return shrunk.containsKey(key) || replays.getOrDefault(key, FailureRate.NONE).failed() > 0;
+    return shrunkOccurrences.containsKey(key)
+        || replayRates.getOrDefault(key, FailureRate.NONE).failed() > 0;
   }
 
-  /** False if it was gone, or has passed enough replays, unless shrinking has found it again. */
-  private boolean isStillThere(FindingKey key) {
+  /**
+   * Whether the bug is believed to be present. False if it was gone or has passed enough replays,
+   * unless shrinking has found it again.
+   */
+  private boolean isStillPresent(FindingKey key) {
     TrackedFinding known = memory.find(key).orElse(null);
-    if (known == null || shrunk.containsKey(key)) {
+    if (known == null || shrunkOccurrences.containsKey(key)) {
       return true;
     }
     return known.isOpen()
         && (isConfirmed(key)
-            || replays.getOrDefault(key, FailureRate.NONE).runs() < known.replaysUntilGone());
+            || replayRates.getOrDefault(key, FailureRate.NONE).runs() < known.replaysUntilGone());
   }
 
-  /** Whether its trigger is unknown, or no scenario shows it; a night tries that once. */
-  public boolean needsShrinking(SuiteCase one, Occurrence occurrence) {
-    FindingKey key = keyOf(one, occurrence);
+  /**
+   * Whether the finding's trigger is unknown or no scenario reproduces it. Each finding is shrunk
+   * at most once a night.
+   */
+  public boolean needsShrinking(SuiteCase testCase, Occurrence occurrence) {
+    FindingKey key = keyOf(testCase, occurrence);
     boolean hasScenario =
-        isStillThere(key) && memory.find(key).filter(TrackedFinding::isReproducible).isPresent();
+        isStillPresent(key) && memory.find(key).filter(TrackedFinding::isReproducible).isPresent();
     return occurrence.scenario().isEmpty()
-        && !shrunk.containsKey(key)
-        && !shrunk.containsKey(occurrence.key())
+        && !shrunkOccurrences.containsKey(key)
+        && !shrunkOccurrences.containsKey(occurrence.key())
         && (key.isProvisional() || !hasScenario);
   }
 
@@ -200,7 +219,10 @@ public final class FindingMatcher {
     return fingerprints.getOrDefault(key, key.fingerprint());
   }
 
-  /** A finding that returns is news, even if its old entry is still in the file. */
+  /**
+   * Returns the entry that quarantines a finding. A finding that returns is reported, even if its
+   * old entry is still in the file.
+   */
   Optional<Quarantine> quarantineOf(FindingKey key) {
     boolean wasGone = memory.find(key).filter(it -> !it.isOpen()).isPresent();
     return quarantine.stream()
@@ -209,43 +231,49 @@ public final class FindingMatcher {
         .findFirst();
   }
 
-  public Optional<Quarantine> quarantineOf(SuiteCase one, Occurrence occurrence) {
-    return quarantineOf(keyOf(one, occurrence));
+  public Optional<Quarantine> quarantineOf(SuiteCase testCase, Occurrence occurrence) {
+    return quarantineOf(keyOf(testCase, occurrence));
   }
 
   /**
-   * The occurrence that decides about a run: the first that is not quarantined, or else the first.
+   * The occurrence that determines a run's status: the first that is not quarantined, or else the
+   * first.
    */
-  Optional<Occurrence> decisive(SuiteCase one, CaseRunResult run) {
-    return occurrences(one, run).stream()
-        .min(Comparator.comparing(it -> quarantineOf(one, it).isPresent()));
+  Optional<Occurrence> decisiveOccurrence(SuiteCase testCase, CaseRunResult run) {
+    return occurrences(testCase, run).stream()
+        .min(Comparator.comparing(it -> quarantineOf(testCase, it).isPresent()));
   }
 
   /** The result of a case; it is quarantined only if all its findings are. */
-  public CaseReport report(SuiteCase one, List<CaseRunResult> attempts) {
-    CaseReport plain = CaseReport.of(one, attempts, quarantine, today);
-    Occurrence decisive = decisive(one, attempts.getLast()).orElse(null);
-    if (decisive == null || plain.status() == CaseStatus.QUARANTINED) {
-      return plain;
+  public CaseReport report(SuiteCase testCase, List<CaseRunResult> attempts) {
+    CaseReport baseReport = CaseReport.of(testCase, attempts, quarantine, today);
+    Occurrence decisiveOccurrence = decisiveOccurrence(testCase, attempts.getLast()).orElse(null);
+    if (decisiveOccurrence == null || baseReport.status() == CaseStatus.QUARANTINED) {
+      return baseReport;
     }
-    boolean isFirst = decisive.equals(attempts.getLast().occurrences().getFirst());
-    return quarantineOf(one, decisive)
-        .map(plain::excusedBy)
-        .orElse(isFirst ? plain : new CaseReport(one, plain.status(), decisive.why(), attempts));
+    boolean isFirst = decisiveOccurrence.equals(attempts.getLast().occurrences().getFirst());
+    return quarantineOf(testCase, decisiveOccurrence)
+        .map(baseReport::quarantinedBy)
+        .orElse(
+            isFirst
+                ? baseReport
+                : new CaseReport(
+                    testCase, baseReport.status(), decisiveOccurrence.reason(), attempts));
   }
 
   /**
-   * The triggers that the runs of a store should leave out, to look behind its quarantined bugs.
+   * The triggers that the runs of a store should leave out, so that its quarantined bugs do not
+   * hide other bugs.
    */
   public List<List<String>> quarantinedTriggers(String store) {
     return fingerprints.keySet().stream()
         .filter(key ->
             key.symptom().store().equals(store)
-                && isStillThere(key)
+                && isStillPresent(key)
                 && quarantineOf(key).isPresent())
-        // Without a scenario, only the cases can show that it is still there.
+        // Without a scenario, only the cases can show that the bug is still present.
         .filter(key ->
-            recognized.contains(key)
+            recognizedFromQuarantine.contains(key)
                 || memory.find(key).flatMap(it -> it.example().scenario()).isPresent())
         .flatMap(key -> triggers(key).stream())
         .filter(groups -> !groups.isEmpty())

@@ -34,7 +34,7 @@ import minos.suite.finding.TrackedFinding.Span;
 public final class Triage {
   private final SuiteReport report;
   private final Night night;
-  private final FindingMemory before;
+  private final FindingMemory previousMemory;
   private final FindingMatcher matcher;
   private final Map<FindingKey, List<Failure>> failures = new LinkedHashMap<>();
 
@@ -46,69 +46,73 @@ public final class Triage {
   private Triage(FindingMemory memory, SuiteReport report) {
     this.report = report;
     this.night = report.night();
-    this.before = memory.without(night);
+    this.previousMemory = memory.without(night);
     this.matcher = new FindingMatcher(memory, report);
     for (CaseReport each : report.cases()) {
-      SuiteCase one = each.testCase();
+      SuiteCase testCase = each.testCase();
       each.attempts().stream()
-          .flatMap(run -> FindingMatcher.occurrences(one, run).stream())
+          .flatMap(run -> FindingMatcher.occurrences(testCase, run).stream())
           .forEach(it ->
               failures
-                  .computeIfAbsent(matcher.keyOf(one, it), key -> new ArrayList<>())
-                  .add(new Failure(one, it)));
+                  .computeIfAbsent(matcher.keyOf(testCase, it), key -> new ArrayList<>())
+                  .add(new Failure(testCase, it)));
     }
   }
 
   /**
-   * @param folder of the memory, if the user has named it
+   * Compares the failures in a report with the remembered findings.
+   *
+   * @param folder the findings folder, if the user has named one
    */
   public static Result of(FindingMemory memory, SuiteReport report, Optional<String> folder) {
     return new Triage(memory, report).result(folder);
   }
 
   private Result result(Optional<String> folder) {
-    List<TrackedFinding> tonight = new ArrayList<>();
-    List<TrackedFinding> all = new ArrayList<>();
-    failures.forEach((key, its) -> tonight.add(seen(key, its)));
-    for (TrackedFinding known : before.findings()) {
+    List<TrackedFinding> tonightsFindings = new ArrayList<>();
+    List<TrackedFinding> allFindings = new ArrayList<>();
+    failures.forEach(
+        (key, matchingFailures) -> tonightsFindings.add(trackSeen(key, matchingFailures)));
+    for (TrackedFinding known : previousMemory.findings()) {
       if (failures.containsKey(known.key())
           || successorOf(known).isPresent()
           || known.history().nights().isEmpty()) {
         continue;
       }
       if (known.isOpen() && report.stores().contains(known.store())) {
-        tonight.add(notSeen(known));
+        tonightsFindings.add(trackNotSeen(known));
       } else {
-        all.add(known);
+        allFindings.add(known);
       }
     }
-    tonight.sort(
+    tonightsFindings.sort(
         Comparator.comparing(TrackedFinding::status)
             .thenComparing(it -> it.quarantine().isPresent())
             .thenComparing(TrackedFinding::fingerprint));
-    all.addAll(tonight);
-    FindingMemory after = new FindingMemory(all, before.passed());
+    allFindings.addAll(tonightsFindings);
+    FindingMemory updatedMemory = new FindingMemory(allFindings, previousMemory.passedRuns());
     for (String store : report.stores()) {
-      after = after.and(passed(store));
+      updatedMemory = updatedMemory.plus(passedRuns(store));
     }
     FindingSummary summary =
         new FindingSummary(
             night.commit(),
-            report.tracked().quarantine(),
+            report.findingSummary().quarantine(),
             folder,
-            tonight,
-            all.stream().flatMap(this::warnings).toList());
+            tonightsFindings,
+            allFindings.stream().flatMap(this::warnings).toList());
     return new Result(
-        report.with(report.cases().stream().map(each -> labelled(each, summary)).toList(), summary),
-        after);
+        report.with(
+            report.cases().stream().map(each -> reevaluate(each, summary)).toList(), summary),
+        updatedMemory);
   }
 
-  private TrackedFinding seen(FindingKey key, List<Failure> its) {
-    Optional<TrackedFinding> joined =
-        before.findings().stream()
+  private TrackedFinding trackSeen(FindingKey key, List<Failure> matchingFailures) {
+    Optional<TrackedFinding> predecessor =
+        previousMemory.findings().stream()
             .filter(it -> successorOf(it).equals(Optional.of(key)))
             .findFirst();
-    Optional<TrackedFinding> known = before.find(key).or(() -> joined);
+    Optional<TrackedFinding> known = previousMemory.find(key).or(() -> predecessor);
     FindingHistory history = known.map(TrackedFinding::history).orElse(FindingHistory.EMPTY);
     FindingStatus status = history.statusIfSeen();
     Span span =
@@ -116,55 +120,70 @@ public final class Triage {
             .filter(any -> !status.hasAppeared())
             .map(TrackedFinding::span)
             .orElse(new Span(Optional.empty(), night, night));
-    Occurrence example = example(key, its);
+    Occurrence example = example(key, matchingFailures);
     TrackedFinding finding =
         new TrackedFinding(
             matcher.fingerprint(key),
-            joined
+            predecessor
                 .map(TrackedFinding::fingerprint)
-                .or(() -> known.flatMap(TrackedFinding::formerly)),
+                .or(() -> known.flatMap(TrackedFinding::formerFingerprint)),
             example,
             span,
-            history.and(entry(example, status, its)),
-            matcher.quarantineOf(key).or(() -> quarantineOfCases(its)).map(Quarantine::sentence));
-    // While a bug with a weaker trigger fails this scenario, too, a fix of this one would not show.
+            history.plus(entry(example, status, matchingFailures)),
+            matcher
+                .quarantineOf(key)
+                .or(() -> quarantineOfCases(matchingFailures))
+                .map(Quarantine::description));
+    // While a bug with a weaker trigger also fails this scenario, a fix of this bug would go
+    // unnoticed.
     boolean isMasked =
         failures.keySet().stream()
             .anyMatch(other -> !other.equals(key) && matcher.canCause(other, example));
     return finding.with(
-        new Span(before.lastCommitWithout(finding), span.first(), isMasked ? span.last() : night));
+        new Span(
+            previousMemory.lastCommitWithout(finding),
+            span.first(),
+            isMasked ? span.last() : night));
   }
 
-  private TrackedFinding notSeen(TrackedFinding known) {
-    Function<FindingStatus, TrackedFinding> as =
-        status -> known.with(known.history().and(entry(known.example(), status, List.of())));
-    Optional<Quarantine> ofCases =
-        report.tracked().quarantine().stream().filter(known::isCoveredByCasesOf).findFirst();
-    return as.apply(FindingStatus.KNOWN).isRuledOut()
-        ? as.apply(FindingStatus.GONE).quarantined(Optional.empty())
-        : as.apply(FindingStatus.KNOWN)
-            .quarantined(
-                matcher.quarantineOf(known.key()).or(() -> ofCases).map(Quarantine::sentence));
+  private TrackedFinding trackNotSeen(TrackedFinding known) {
+    Function<FindingStatus, TrackedFinding> withStatus =
+        status -> known.with(known.history().plus(entry(known.example(), status, List.of())));
+    Optional<Quarantine> caseQuarantine =
+        report.findingSummary().quarantine().stream().filter(known::isCoveredByCasesOf).findFirst();
+    return withStatus.apply(FindingStatus.KNOWN).isRuledOut()
+        ? withStatus.apply(FindingStatus.GONE).withQuarantine(Optional.empty())
+        : withStatus
+            .apply(FindingStatus.KNOWN)
+            .withQuarantine(
+                matcher
+                    .quarantineOf(known.key())
+                    .or(() -> caseQuarantine)
+                    .map(Quarantine::description));
   }
 
   /**
-   * The finding that shrinking has made of a provisional one. One that has not failed lately is
-   * rare, and so probably another bug than one that could be shrunk.
+   * Returns the finding that a provisional finding has become through shrinking. A provisional
+   * finding that has not failed lately gets no successor: it is rare, and so probably not the bug
+   * that could be shrunk.
    */
   private Optional<FindingKey> successorOf(TrackedFinding known) {
-    boolean canJoin =
+    boolean canMerge =
         known.key().isProvisional()
             && known.history().sinceLastFailure().nights().isEmpty()
             && !failures.containsKey(known.key());
     return failures.keySet().stream()
-        .filter(key -> canJoin && matcher.canCause(key, known.example()))
+        .filter(key -> canMerge && matcher.canCause(key, known.example()))
         .findFirst();
   }
 
-  /** A new scenario replaces the stored one only if it has failed again. */
-  private Occurrence example(FindingKey key, List<Failure> its) {
+  /**
+   * Chooses the example occurrence of a finding. A new scenario replaces the stored one only if it
+   * failed again when it was repeated.
+   */
+  private Occurrence example(FindingKey key, List<Failure> matchingFailures) {
     Occurrence best =
-        its.stream()
+        matchingFailures.stream()
             .map(Failure::occurrence)
             .max(
                 Comparator.comparing((Occurrence it) -> it.key().equals(key))
@@ -172,7 +191,7 @@ public final class Triage {
                     .thenComparing(it -> it.scenario().isPresent()))
             .orElseThrow();
     boolean isShrunk = best.key().equals(key) && best.scenarioRate().failed() > 0;
-    return before
+    return previousMemory
         .find(key)
         .map(TrackedFinding::example)
         .filter(stored -> stored.scenario().isPresent() && !isShrunk)
@@ -181,20 +200,23 @@ public final class Triage {
                 ? best
                 : new Occurrence(
                     key.symptom(),
-                    best.why(),
-                    key.trigger().orElse(best.faults()),
+                    best.reason(),
+                    key.trigger().orElse(best.faultGroups()),
                     key.trigger().isPresent(),
                     List.of(),
                     best.scenario()));
   }
 
-  private FindingHistory.Entry entry(Occurrence example, FindingStatus status, List<Failure> its) {
+  private FindingHistory.Entry entry(
+      Occurrence example, FindingStatus status, List<Failure> matchingFailures) {
     Predicate<SuiteCase> isOwnReplay =
-        one -> matcher.replayedBy(one).equals(Optional.of(example.key()));
-    int failedReplays = (int) its.stream().map(Failure::testCase).filter(isOwnReplay).count();
-    int failedCases = its.size() - failedReplays;
+        testCase -> matcher.replayedFinding(testCase).equals(Optional.of(example.key()));
+    int failedReplays =
+        (int) matchingFailures.stream().map(Failure::testCase).filter(isOwnReplay).count();
+    int failedCases = matchingFailures.size() - failedReplays;
     int passedCases =
-        passed(example.symptom().store()).with(example.isMinimal() ? example.faults() : List.of());
+        passedRuns(example.symptom().store())
+            .countWithFaults(example.isMinimal() ? example.faultGroups() : List.of());
     return new FindingHistory.Entry(
         night,
         status,
@@ -202,9 +224,9 @@ public final class Triage {
         new FailureRate(failedReplays, failedReplays + validRuns(isOwnReplay).size()));
   }
 
-  private PassedRuns passed(String store) {
+  private PassedRuns passedRuns(String store) {
     List<CaseRunResult> valid =
-        validRuns(one -> one.store().equals(store) && one.replay().isEmpty());
+        validRuns(testCase -> testCase.store().equals(store) && testCase.replay().isEmpty());
     Map<String, Integer> reached = new TreeMap<>();
     valid.forEach(run ->
         run.figures()
@@ -215,80 +237,87 @@ public final class Triage {
         .withReached(reached);
   }
 
-  private List<CaseRunResult> validRuns(Predicate<SuiteCase> wanted) {
+  private List<CaseRunResult> validRuns(Predicate<SuiteCase> caseFilter) {
     return report.cases().stream()
-        .filter(each -> wanted.test(each.testCase()))
+        .filter(each -> caseFilter.test(each.testCase()))
         .flatMap(each -> each.attempts().stream())
         .filter(run -> run.ending() == CaseRunResult.Ending.VALID)
         .toList();
   }
 
-  /** Empty unless all these failures are in quarantined cases. */
-  private Optional<Quarantine> quarantineOfCases(List<Failure> its) {
+  /**
+   * Returns the entry that quarantines the case of the first failure; empty unless all the failures
+   * are in quarantined cases.
+   */
+  private Optional<Quarantine> quarantineOfCases(List<Failure> matchingFailures) {
     List<Quarantine> entries =
-        its.stream()
+        matchingFailures.stream()
             .flatMap(it ->
-                CaseReport.quarantineOf(it.testCase(), report.tracked().quarantine(), night.date())
+                CaseReport.quarantineOf(
+                    it.testCase(), report.findingSummary().quarantine(), night.date())
                     .stream())
             .toList();
-    return entries.size() == its.size() ? entries.stream().findFirst() : Optional.empty();
+    return entries.size() == matchingFailures.size()
+        ? entries.stream().findFirst()
+        : Optional.empty();
   }
 
   private Stream<String> warnings(TrackedFinding finding) {
     List<String> warnings = new ArrayList<>();
     String fingerprint = finding.fingerprint();
-    if (before.find(finding.key()).flatMap(TrackedFinding::quarantine).isEmpty()
+    if (previousMemory.find(finding.key()).flatMap(TrackedFinding::quarantine).isEmpty()
         && matcher.quarantineOf(finding.key()).isEmpty()) {
       quarantineOfCases(failures.getOrDefault(finding.key(), List.of()))
           .ifPresent(entry ->
               warnings.add(
                   "%s: the quarantine of '%s' hides %s (%s), which it has not covered before; replace 'cases' by the 'finding' that you mean."
                       .formatted(
-                          entry.where(),
+                          entry.location(),
                           entry.cases().orElseThrow(),
                           fingerprint,
                           finding.example().inWords())));
     }
-    for (Quarantine entry : report.tracked().quarantine()) {
+    for (Quarantine entry : report.findingSummary().quarantine()) {
       if (!finding.isOpen() && entry.covers(finding.store(), fingerprint)) {
         warnings.add(
-            "%s: %s is gone; remove its quarantine.".formatted(entry.where(), fingerprint));
+            "%s: %s is gone; remove its quarantine.".formatted(entry.location(), fingerprint));
       }
       finding
-          .formerly()
+          .formerFingerprint()
           .filter(old -> entry.covers(finding.store(), old))
           .ifPresent(old ->
               warnings.add(
                   "%s: %s was shrunk, and is now %s; change the fingerprint in its quarantine."
-                      .formatted(entry.where(), old, fingerprint)));
+                      .formatted(entry.location(), old, fingerprint)));
     }
     return warnings.stream();
   }
 
-  /** Decides about a failed case again, now that all is known. */
-  private CaseReport labelled(CaseReport each, FindingSummary summary) {
-    SuiteCase one = each.testCase();
-    // A case goes on after a failure that seems quarantined. If it was not, that attempt must
-    // count.
+  /** Re-evaluates a failed case, now that all runs of the night are known. */
+  private CaseReport reevaluate(CaseReport caseReport, FindingSummary summary) {
+    SuiteCase testCase = caseReport.testCase();
+    // A case continues after a failure that seems quarantined. If the failure turns out not to be,
+    // that attempt must count.
     List<CaseRunResult> attempts =
-        each.attempts().stream()
-            .sorted(Comparator.comparing(run -> isUnaccepted(one, run)))
+        caseReport.attempts().stream()
+            .sorted(Comparator.comparing(run -> hasUnquarantinedFailure(testCase, run)))
             .toList();
     return attempts.reversed().stream()
         .findFirst()
-        .flatMap(run -> matcher.decisive(one, run))
-        .flatMap(occurrence -> summary.find(matcher.fingerprint(matcher.keyOf(one, occurrence))))
+        .flatMap(run -> matcher.decisiveOccurrence(testCase, run))
+        .flatMap(
+            occurrence -> summary.find(matcher.fingerprint(matcher.keyOf(testCase, occurrence))))
         .map(tracked ->
             matcher
-                .report(one, attempts)
+                .report(testCase, attempts)
                 .withFinding(attempts.size() - 1, it -> it.trackedAs(tracked)))
-        .orElse(each);
+        .orElse(caseReport);
   }
 
-  private boolean isUnaccepted(SuiteCase one, CaseRunResult run) {
+  private boolean hasUnquarantinedFailure(SuiteCase testCase, CaseRunResult run) {
     return matcher
-        .decisive(one, run)
-        .filter(it -> matcher.quarantineOf(one, it).isEmpty())
+        .decisiveOccurrence(testCase, run)
+        .filter(it -> matcher.quarantineOf(testCase, it).isEmpty())
         .isPresent();
   }
 }

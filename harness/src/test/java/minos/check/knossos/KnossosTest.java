@@ -71,7 +71,7 @@ class KnossosTest {
                 new ByteArrayInputStream(history.getBytes(StandardCharsets.UTF_8)),
                 "h",
                 false,
-                FieldNames.USUAL)
+                FieldNames.DEFAULT)
             .columns();
     Linearizability ofAny = new Linearizability(new CasRegister(null, NilReads.ANY));
 
@@ -105,7 +105,7 @@ class KnossosTest {
   void checks_what_convert_writes_for_it_as_Minos_does(@TempDir Path folder) throws Exception {
     Linearizability minos = Linearizability.ofRecorded(Models.named("cas-register").orElseThrow());
     try (KnossosProcess knossos = new KnossosProcess(FakeKnossos.classPath(), HEAP)) {
-      assertEquals("ready", knossos.answer(60_000));
+      assertEquals("ready", knossos.awaitAnswer(60_000));
       for (int seed = 0; seed < RANDOM_HISTORIES; seed++) {
         Columns columns = columns(random(new SplittableRandom(seed)));
         KnossosFolderWriter.write(columns, folder);
@@ -116,7 +116,7 @@ class KnossosTest {
 
         String expected =
             minos.check(columns, AMPLE).validity() == Validity.VALID ? "valid" : "invalid";
-        String answer = knossos.answer(60_000);
+        String answer = knossos.awaitAnswer(60_000);
         assertTrue(answer.startsWith(expected), "seed " + seed + ": " + answer);
       }
     }
@@ -341,7 +341,7 @@ class KnossosTest {
 
   private static Columns columns(String log) throws Exception {
     byte[] bytes = log.replace(';', '\n').getBytes(StandardCharsets.UTF_8);
-    return HistoryReader.load(new ByteArrayInputStream(bytes), "h", false, FieldNames.USUAL)
+    return HistoryReader.load(new ByteArrayInputStream(bytes), "h", false, FieldNames.DEFAULT)
         .columns();
   }
 }

@@ -74,7 +74,7 @@ class CheckLenientTest {
     LoadedHistory loaded = load(text.replace(';', '\n'));
 
     assertEquals(expected, verdict(new Register(), loaded).validity(), loaded::toString);
-    assertEquals(omitted, loaded.omissions().words());
+    assertEquals(omitted, loaded.omissions().describe());
   }
 
   @ParameterizedTest
@@ -135,7 +135,7 @@ class CheckLenientTest {
         new ByteArrayInputStream(text.getBytes(StandardCharsets.UTF_8)),
         "h",
         true,
-        FieldNames.USUAL);
+        FieldNames.DEFAULT);
   }
 
   private static Verdict verdict(Model<?> model, LoadedHistory loaded) {
@@ -143,6 +143,6 @@ class CheckLenientTest {
         new TimedCheck(Limits.DEFAULT)
             .check(loaded.columns(), Linearizability.ofRecorded(model))
             .verdict();
-    return HistoryTrustCheck.without(loaded.omissions(), verdict, false);
+    return HistoryTrustCheck.checkSkippedLines(loaded.omissions(), verdict, false);
   }
 }

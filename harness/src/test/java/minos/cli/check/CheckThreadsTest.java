@@ -39,17 +39,17 @@ class CheckThreadsTest {
     HistoryShape growing =
         HistoryShape.of(HistoryShape.Kind.GROWING_SET, OPERATIONS, 20).keys(KEYS);
     return Stream.of(
-        register.crashing(0.01),
+        register.withCrashRate(0.01),
         register.falsified(),
-        register.crashing(0.01).falsified(),
-        register.reusing(5).crashing(0.01),
-        register.reusing(5).falsified(),
-        register.reusing(5).crashing(0.01).falsified(),
-        queue.crashing(0.01),
+        register.withCrashRate(0.01).falsified(),
+        register.withDistinctValues(5).withCrashRate(0.01),
+        register.withDistinctValues(5).falsified(),
+        register.withDistinctValues(5).withCrashRate(0.01).falsified(),
+        queue.withCrashRate(0.01),
         queue.falsified(),
-        set.crashing(0.01),
-        set.crashing(0.01).falsified(),
-        growing.crashing(0.01),
+        set.withCrashRate(0.01),
+        set.withCrashRate(0.01).falsified(),
+        growing.withCrashRate(0.01),
         growing.falsified());
   }
 

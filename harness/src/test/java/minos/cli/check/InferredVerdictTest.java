@@ -147,7 +147,7 @@ class InferredVerdictTest {
         History history = HistoryReader.read(file);
         examples.add(() ->
             corrupted.addAndGet(
-                assertEachCorruptionCounts(file.toString(), history, JepsenTest.beside(file))));
+                assertEachCorruptionCounts(file.toString(), history, JepsenTest.readNextTo(file))));
       }
     }
     assertAll(examples);
@@ -232,7 +232,7 @@ class InferredVerdictTest {
       AmbiguousModelCheck.Result result =
           new RecordedHistory(columns, MissingEventCounts.NONE)
               .check(
-                  CheckerChoice.byDefault().inferred(columns, test),
+                  CheckerChoice.byDefault().inferCheckers(columns, test),
                   false,
                   it -> it.checker().check(columns, new Budget(Limits.DEFAULT, System::nanoTime)));
       return Optional.of(result.choice().model().name())

@@ -177,7 +177,7 @@ class ModelInferenceTest {
             new ByteArrayInputStream(edn.toString().getBytes(StandardCharsets.UTF_8)),
             "h",
             false,
-            FieldNames.USUAL)
+            FieldNames.DEFAULT)
         .columns();
   }
 }

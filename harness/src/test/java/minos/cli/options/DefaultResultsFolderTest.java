@@ -33,8 +33,8 @@ class DefaultResultsFolderTest {
     Files.createDirectory(temporary.resolve("minos-results-anna"));
     DefaultResultsFolder folders = folders("results");
 
-    assertEquals(folder.resolve("results"), folders.toWrite());
-    assertEquals(folder.resolve("results"), folders.toRead());
+    assertEquals(folder.resolve("results"), folders.prepareForWriting());
+    assertEquals(folder.resolve("results"), folders.forReading());
     assertFalse(Files.exists(folder.resolve("results")), "only a run makes it");
   }
 
@@ -42,17 +42,17 @@ class DefaultResultsFolderTest {
   void is_a_temporary_one_where_the_usual_one_cannot_be_written_and_later_commands_find_it() {
     DefaultResultsFolder folders = folders("file/results");
 
-    Path written = folders.toWrite();
+    Path written = folders.prepareForWriting();
 
     assertEquals(temporary.resolve("minos-results-anna"), written);
     assertTrue(Files.isDirectory(written));
-    assertEquals(written, folders.toWrite());
-    assertEquals(written, folders("file/results").toRead());
+    assertEquals(written, folders.prepareForWriting());
+    assertEquals(written, folders("file/results").forReading());
   }
 
   @Test
   void is_read_where_it_is_as_long_as_nothing_went_to_a_temporary_one() {
-    assertEquals(folder.resolve("file/results"), folders("file/results").toRead());
+    assertEquals(folder.resolve("file/results"), folders("file/results").forReading());
   }
 
   @Test
@@ -60,7 +60,7 @@ class DefaultResultsFolderTest {
     Path theirs = Files.createDirectory(folder.resolve("theirs"));
     Files.createSymbolicLink(temporary.resolve("minos-results-anna"), theirs);
 
-    Path written = folders("file/results").toWrite();
+    Path written = folders("file/results").prepareForWriting();
 
     assertNotEquals(theirs.toRealPath(), written.toRealPath());
     Files.delete(written);

@@ -41,7 +41,7 @@ class ScenarioReplayTest {
   @ParameterizedTest
   @CsvSource({"10, 10", "5, 18", "1, 100", "0, 10"})
   void repeats_a_rare_failure_more_often(int failedOfTen, int runs) {
-    assertEquals(runs, replay(failedOfTen).needed());
+    assertEquals(runs, replay(failedOfTen).requiredRuns());
   }
 
   @ParameterizedTest
@@ -129,7 +129,8 @@ class ScenarioReplayTest {
         new Scenario(
                 List.of(),
                 test.with(
-                    test.faults().scripted(Optional.of(new FaultScript("shrunk", List.of(loss))))),
+                    test.faults()
+                        .withScript(Optional.of(new FaultScript("shrunk", List.of(loss))))),
                 1,
                 1,
                 Optional.empty())
@@ -144,6 +145,7 @@ class ScenarioReplayTest {
   }
 
   private static PowerLossRule rule(Path file) throws FileAccessException {
-    return PowerLossRule.in(Scenario.in(file).orElseThrow().test().clients().settings().values());
+    return PowerLossRule.fromSettings(
+        Scenario.readFile(file).orElseThrow().test().clients().settings().values());
   }
 }

@@ -27,7 +27,7 @@ class CurrentCommitTest {
         CurrentCommit.find(
                 Map.of("BUILDKITE_COMMIT", "HEAD", "GIT_COMMIT", "000ff123" + "0".repeat(32)),
                 folder)
-            .map(CurrentCommit::inWords));
+            .map(CurrentCommit::describeSeeds));
   }
 
   @Test
@@ -40,7 +40,7 @@ class CurrentCommitTest {
                 "-c",
                 "git init -q . 2>/dev/null && git -c user.name=t -c user.email=t@example.org commit"
                     + " -q --allow-empty -m t && git rev-parse HEAD")
-            .in(folder)
+            .inFolder(folder)
             .run(Duration.ofSeconds(30))
             .output()
             .strip();

@@ -44,7 +44,10 @@ class FindingsFolderTest {
   }
 
   private List<TrackedFinding> night(int number, CaseReport... cases) throws Exception {
-    return folder().add(SampleNights.report(number, List.of(), cases)).tracked().findings();
+    return folder()
+        .recordNight(SampleNights.report(number, List.of(), cases))
+        .findingSummary()
+        .findings();
   }
 
   @Test
@@ -55,7 +58,8 @@ class FindingsFolderTest {
     }
 
     assertEquals(
-        "introduced in c0..c1", new FindingText(folder().read().findings().getFirst()).commits());
+        "introduced in c0..c1",
+        new FindingText(folder().read().findings().getFirst()).commitRange());
     assertTrue(Folders.files(path).stream().mapToLong(it -> it.toFile().length()).sum() < 30_000);
   }
 
@@ -95,7 +99,7 @@ class FindingsFolderTest {
   void has_no_path_of_this_machine() throws Exception {
     night(1, failed(new Occurrence(CRASH, "no /users/7 in " + path + "/log", List.of())));
 
-    assertEquals("no /users/7 in log", folder().read().findings().getFirst().example().why());
+    assertEquals("no /users/7 in log", folder().read().findings().getFirst().example().reason());
   }
 
   @Test

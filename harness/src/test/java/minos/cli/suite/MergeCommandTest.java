@@ -46,7 +46,8 @@ class MergeCommandTest {
     Set<String> seeds = new HashSet<>();
     for (CaseReport each : whole.cases()) {
       seeds.add(each.testCase().option("seed"));
-      Path run = folder.resolve("merged").resolve(each.last().orElseThrow().folder().orElseThrow());
+      Path run =
+          folder.resolve("merged").resolve(each.lastAttempt().orElseThrow().folder().orElseThrow());
       assertTrue(Files.exists(run.resolve("verdict.json")), run::toString);
     }
     assertEquals(Set.of("1", "2", "3", "4", "5"), seeds);
@@ -57,7 +58,7 @@ class MergeCommandTest {
     TestCommandLine.Result result = merge("2");
 
     assertEquals(2, result.code(), result::toString);
-    assertEquals(List.of("Shard 1/2 is missing."), merged().findings());
+    assertEquals(List.of("Shard 1/2 is missing."), merged().problems());
   }
 
   @Test

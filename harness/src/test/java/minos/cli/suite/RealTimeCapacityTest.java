@@ -36,7 +36,7 @@ class RealTimeCapacityTest {
     return IntStream.range(0, seconds)
         .mapToObj(second -> {
           now += SECOND;
-          return capacity.hasRoom(one, canShare);
+          return capacity.tryAdmit(one, canShare);
         })
         .toList();
   }
@@ -51,12 +51,12 @@ class RealTimeCapacityTest {
     assertEquals(List.of(false, false, false), answers(3, false));
     busy = 0.9;
     assertEquals(List.of(false, false, false), answers(3, true));
-    assertTrue(capacity.hasRoom(List.of(), false));
+    assertTrue(capacity.tryAdmit(List.of(), false));
   }
 
   @Test
   void is_what_the_user_chose_whatever_the_load() {
-    assertTrue(new RealTimeCapacity(OptionalInt.of(2), () -> 1, () -> 0).hasRoom(one, false));
-    assertFalse(new RealTimeCapacity(OptionalInt.of(1), () -> 0, () -> SECOND).hasRoom(one, true));
+    assertTrue(new RealTimeCapacity(OptionalInt.of(2), () -> 1, () -> 0).tryAdmit(one, false));
+    assertFalse(new RealTimeCapacity(OptionalInt.of(1), () -> 0, () -> SECOND).tryAdmit(one, true));
   }
 }

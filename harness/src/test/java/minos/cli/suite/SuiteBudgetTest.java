@@ -46,7 +46,7 @@ class SuiteBudgetTest extends SuiteTestFolder {
     String finding =
         "Only 4 of 5 cases ran, but all must. Raise --budget, or lower 'must-run' in %s."
             .formatted(folder.resolve("s.yaml"));
-    assertEquals(List.of(finding), report().findings());
+    assertEquals(List.of(finding), report().problems());
     assertTrue(result.out().contains("problem: " + finding), result.out());
     assertTrue(result.out().contains("five: UNKNOWN: 4 passed, 1 not run"), result.out());
     assertTrue(
@@ -88,6 +88,6 @@ class SuiteBudgetTest extends SuiteTestFolder {
     assertEquals(cut, suiteFolder());
     assertEquals(20, report().request().budget().orElseThrow().toMinutes());
     assertEquals(4, report().count(CaseStatus.PASSED));
-    assertEquals(List.of(), report().findings());
+    assertEquals(List.of(), report().problems());
   }
 }

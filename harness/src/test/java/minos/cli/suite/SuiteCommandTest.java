@@ -37,7 +37,9 @@ class SuiteCommandTest extends SuiteTestFolder {
     assertEquals(4, lines());
     for (CaseReport each : report.cases()) {
       Path run =
-          folder.resolve("results").resolve(each.last().orElseThrow().folder().orElseThrow());
+          folder
+              .resolve("results")
+              .resolve(each.lastAttempt().orElseThrow().folder().orElseThrow());
       assertTrue(Files.exists(run.resolve("verdict.json")), run::toString);
     }
     assertTrue(Files.exists(suiteFolder().resolve("junit.xml")));
@@ -211,7 +213,7 @@ class SuiteCommandTest extends SuiteTestFolder {
             + " extend the quarantine in "
             + folder.resolve("s.yaml")
             + ":6.",
-        report().findings().getFirst());
+        report().problems().getFirst());
   }
 
   @Test
@@ -229,7 +231,7 @@ class SuiteCommandTest extends SuiteTestFolder {
     TestCommandLine.Result result = suite(FOUR, "--baseline", suiteFolder().toString());
 
     assertEquals(2, result.code(), result::toString);
-    assertTrue(report().findings().getFirst().startsWith("Nothing could be compared"));
+    assertTrue(report().problems().getFirst().startsWith("Nothing could be compared"));
     assertEquals(254, suite(FOUR, "--baseline", folder.toString()).code());
   }
 
@@ -350,6 +352,10 @@ class SuiteCommandTest extends SuiteTestFolder {
   }
 
   private static String outcome(CaseReport each) {
-    return each.testCase().name() + " " + each.status() + " " + each.last().orElseThrow().figures();
+    return each.testCase().name()
+        + " "
+        + each.status()
+        + " "
+        + each.lastAttempt().orElseThrow().figures();
   }
 }

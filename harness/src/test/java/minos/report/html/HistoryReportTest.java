@@ -39,7 +39,7 @@ class HistoryReportTest {
                 new ByteArrayInputStream(text.getBytes(StandardCharsets.UTF_8)),
                 "h",
                 false,
-                FieldNames.USUAL)
+                FieldNames.DEFAULT)
             .columns();
     Verdict verdict =
         new Linearizability(new Register())

@@ -52,7 +52,7 @@ class PagesInBrowserTest {
 
     String output =
         browser
-            .and("--dump-dom", inFrames(pages).toUri().toString())
+            .withArguments("--dump-dom", inFrames(pages).toUri().toString())
             .run(Duration.ofMinutes(2))
             .output();
 
@@ -98,11 +98,14 @@ class PagesInBrowserTest {
     assertTrue(found.isPresent(), "MINOS_REQUIRE_BROWSER is set, but chromium is not on PATH");
     LocalProgram browser =
         LocalProgram.of(found.orElseThrow().toString())
-            .and("--headless", "--disable-gpu", "--disable-quic", "--no-first-run")
-            .and("--disable-background-networking", "--disable-component-update", "--disable-sync")
-            .and("--allow-file-access-from-files", "--enable-logging=stderr")
-            .and("--user-data-dir=" + folder.resolve("profile"));
+            .withArguments("--headless", "--disable-gpu", "--disable-quic", "--no-first-run")
+            .withArguments(
+                "--disable-background-networking", "--disable-component-update", "--disable-sync")
+            .withArguments("--allow-file-access-from-files", "--enable-logging=stderr")
+            .withArguments("--user-data-dir=" + folder.resolve("profile"));
     // Chromium refuses to start as root with its sandbox.
-    return "root".equals(System.getProperty("user.name")) ? browser.and("--no-sandbox") : browser;
+    return "root".equals(System.getProperty("user.name"))
+        ? browser.withArguments("--no-sandbox")
+        : browser;
   }
 }

@@ -86,8 +86,8 @@ class NodeStatesTest {
     List<NodeStates> nodes =
         NodeStates.of(List.of("n1", "n2"), kill, List.of(), OperationSpan.of(write), END);
 
-    assertEquals(List.of("down", "down"), nodes.stream().map(node -> node.at(39)).toList());
-    assertEquals(List.of("up", "down"), nodes.stream().map(node -> node.at(45)).toList());
+    assertEquals(List.of("down", "down"), nodes.stream().map(node -> node.describeAt(39)).toList());
+    assertEquals(List.of("up", "down"), nodes.stream().map(node -> node.describeAt(45)).toList());
   }
 
   @Test
@@ -102,7 +102,7 @@ class NodeStatesTest {
     NodeStates node =
         NodeStates.of(List.of("n1"), pause, List.of(), OperationSpan.of(read), END).getFirst();
 
-    assertEquals(List.of("up, paused", "up"), List.of(node.at(49), node.at(50)));
+    assertEquals(List.of("up, paused", "up"), List.of(node.describeAt(49), node.describeAt(50)));
   }
 
   private static NodeStates line(int node, List<FaultRecord> faults, List<TracedNodeEvent> notes) {
@@ -127,7 +127,7 @@ class NodeStatesTest {
   private static FaultRecord fault(
       String label, Object value, @Nullable Long applied, @Nullable Long healed) {
     return StoredFaults.record(
-        Fault.recorded(label).orElseThrow(),
+        Fault.fromRecordedLabel(label).orElseThrow(),
         value,
         0,
         applied,
@@ -149,6 +149,6 @@ class NodeStatesTest {
                 Finding.Evidence.at("n1", OptionalLong.of(5), ""));
     NodeStates states = new NodeStates("n1", List.of()).withCrashes(List.of(crash), List.of(), END);
 
-    assertEquals(List.of("up", "down"), List.of(states.at(4), states.at(END)));
+    assertEquals(List.of("up", "down"), List.of(states.describeAt(4), states.describeAt(END)));
   }
 }

@@ -144,7 +144,7 @@ public final class SampleReports {
         sure.info(),
         new History(
             sure.spans().stream()
-                .flatMap(span -> Stream.of(span.invoked(), span.ended()))
+                .flatMap(span -> Stream.of(span.invocation(), span.completion()))
                 .sorted(Comparator.comparingLong(Op::index))
                 .toList()),
         both,

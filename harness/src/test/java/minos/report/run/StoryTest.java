@@ -35,10 +35,10 @@ class StoryTest {
             "kill at 12: [up, down]",
             "end of kill: [up, up]"),
         story.events().stream()
-            .filter(event -> event.what().contains("kill"))
-            .map(event -> event.what() + ": " + event.states())
+            .filter(event -> event.description().contains("kill"))
+            .map(event -> event.description() + ": " + event.states())
             .toList());
-    assertEquals(Optional.empty(), story.cut());
+    assertEquals(Optional.empty(), story.omissionNote());
   }
 
   @Test
@@ -60,7 +60,8 @@ class StoryTest {
   @Test
   void names_the_files_that_its_power_losses_have_changed() {
     assertLinesMatch(
-        List.of("at 10.000 s, n1 .*not synced: wal", "at 12.000 s, .*"), story(40).losses());
+        List.of("at 10.000 s, n1 .*not synced: wal", "at 12.000 s, .*"),
+        story(40).powerLossNotes());
   }
 
   private static List<String> faultsAround(OptionalLong failure) {
@@ -68,7 +69,7 @@ class StoryTest {
     Timeline timeline = new Timeline(List.of(), Optional.empty(), faults, List.of(), 0, failure);
     return Story.of(timeline, 40).events().stream()
         .filter(event -> event.kind() == Story.Kind.FAULT)
-        .map(Story.Event::what)
+        .map(Story.Event::description)
         .toList();
   }
 

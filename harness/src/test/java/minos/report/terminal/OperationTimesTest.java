@@ -73,8 +73,8 @@ class OperationTimesTest {
         Columns.of(
             new History(
                 SPANS.stream()
-                    .flatMap(
-                        span -> Stream.of(span.invoked(), Objects.requireNonNull(span.ended())))
+                    .flatMap(span ->
+                        Stream.of(span.invocation(), Objects.requireNonNull(span.completion())))
                     .sorted(Comparator.comparingLong(Op::index))
                     .toList()));
 
@@ -85,7 +85,7 @@ class OperationTimesTest {
         "process 1's write at 12.004 s and process 2's at 13.880 s",
         OperationTimes.ifDistinct(reason, Optional.of(history), List.of())
             .orElseThrow()
-            .text(reason));
+            .format(reason));
   }
 
   @Test
@@ -130,7 +130,7 @@ class OperationTimesTest {
     assertEquals(List.of("key 1: process 2 wrote 4 (ops 2-3)", "Stopped."), whole.reasons());
     assertEquals(
         "key 1: process 2 wrote 4 at 13.880 s",
-        new OperationTimes(SPANS).text(Reasons.in(whole.reasons()).getFirst()));
+        new OperationTimes(SPANS).format(Reasons.unwrap(whole.reasons()).getFirst()));
   }
 
   @Test
@@ -138,7 +138,7 @@ class OperationTimesTest {
     Contradiction found = SampleReports.staleRead().contradiction().orElseThrow();
     List<OperationSpan> instant =
         found.core().stream()
-            .map(span -> new OperationSpan(atOnce(span.invoked()), atOnce(span.ended())))
+            .map(span -> new OperationSpan(atOnce(span.invocation()), atOnce(span.completion())))
             .toList();
     String words = "process 2 wrote 4 (ops 2-3)";
 
@@ -157,7 +157,7 @@ class OperationTimesTest {
     return new Contradiction(
         found.key(),
         core,
-        found.refused(),
+        found.refusedIndex(),
         found.rule(),
         found.sentence(),
         found.keyedSentence(),
@@ -167,7 +167,7 @@ class OperationTimesTest {
   private static String timed(Contradiction found) {
     Reason reason = Reason.of("process 2 wrote 4", position(2, 3, ""));
     return OperationTimes.ifDistinct(reason, Optional.empty(), found.core())
-        .map(times -> times.text(reason))
+        .map(times -> times.format(reason))
         .orElse(reason.toString());
   }
 
@@ -177,6 +177,6 @@ class OperationTimesTest {
 
   private static void assertNames(String byIndex, String byTime, Reason reason) {
     assertEquals(byIndex, reason.toString());
-    assertEquals(byTime, new OperationTimes(SPANS).text(reason));
+    assertEquals(byTime, new OperationTimes(SPANS).format(reason));
   }
 }

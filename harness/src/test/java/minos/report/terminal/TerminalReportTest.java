@@ -181,7 +181,7 @@ class TerminalReportTest {
     String lines = RunReportWriter.jsonLines(run.contradiction().orElseThrow(), run.spans());
 
     History again =
-        HistoryReader.readOwn(
+        HistoryReader.readMinosHistory(
                 new ByteArrayInputStream(lines.getBytes(StandardCharsets.UTF_8)), "core")
             .history();
     Verdict verdict =

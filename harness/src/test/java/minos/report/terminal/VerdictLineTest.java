@@ -45,7 +45,7 @@ class VerdictLineTest {
             same.faults(),
             same.time(),
             same.seed());
-    RunInfo info = SampleReports.INFO.of(test).ofStore(store);
+    RunInfo info = SampleReports.INFO.withTest(test).withStoreName(store);
 
     return VerdictLine.of(
         RunReport.of(
@@ -61,11 +61,12 @@ class VerdictLineTest {
 
   @Test
   void names_the_program_or_store_description_that_users_bring() {
-    assertEquals("exec", VerdictLine.tested(EXEC));
-    assertEquals("exec redis.yaml", VerdictLine.tested(EXEC.running(List.of("../my/redis.yaml"))));
+    assertEquals("exec", VerdictLine.systemLabel(EXEC));
+    assertEquals(
+        "exec redis.yaml", VerdictLine.systemLabel(EXEC.running(List.of("../my/redis.yaml"))));
     assertEquals(
         "exec node server.js --with-a-very-l...",
-        VerdictLine.tested(
+        VerdictLine.systemLabel(
             EXEC.running(List.of("/usr/bin/node", "./server.js", "--with-a-very-long-option"))));
   }
 }

@@ -171,7 +171,7 @@ class NodeLogsTest {
     Path log = folder.resolve("nodes").resolve(node).resolve(file);
     try (LogArrivalTimes.Recorder recorder = new LogArrivalTimes.Recorder(log)) {
       for (int i = 0; i < timesAndSizes.length; i += 2) {
-        recorder.reached(
+        recorder.recordSize(
             (int) timesAndSizes[i + 1], Instant.parse("2026-11-21T" + timesAndSizes[i] + "Z"));
       }
     }

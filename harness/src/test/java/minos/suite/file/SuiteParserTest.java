@@ -77,9 +77,9 @@ class SuiteParserTest {
     assertEquals(
         List.of("stale reads [seed 4]", "stale reads [seed 7]", "stale reads [seed 8]"),
         suite.scenarios().stream().map(SuiteCase::name).toList());
-    assertEquals(SuiteCase.Expectation.INVALID, suite.scenarios().getFirst().expects());
+    assertEquals(SuiteCase.Expectation.INVALID, suite.scenarios().getFirst().expectation());
     assertEquals("3", suite.scenarios().getFirst().option("nodes"));
-    assertEquals("x/nightly.yaml:9", suite.scenarios().getFirst().where());
+    assertEquals("x/nightly.yaml:9", suite.scenarios().getFirst().location());
     assertEquals(LocalDate.parse("2027-01-31"), suite.quarantine().getFirst().expires());
     assertEquals(
         List.of(
@@ -91,7 +91,7 @@ class SuiteParserTest {
             "queue kill,pause x3 in sim 30s [seed 2]",
             "lock none x7 in sim 30s [seed 9]"),
         SuitePlan.of(suite).cases().stream()
-            .filter(one -> one.expects() == SuiteCase.Expectation.VALID)
+            .filter(one -> one.expectation() == SuiteCase.Expectation.VALID)
             .map(one -> one.option("workload") + " " + one.name())
             .toList());
   }
@@ -101,7 +101,7 @@ class SuiteParserTest {
     Suite suite = read("suite: nightly\nalso: [canary.yaml]\n");
 
     assertEquals("nightly.raft-kv.register", suite.scenarios().getFirst().classname());
-    assertEquals("x/canary.yaml:3", suite.scenarios().getFirst().where());
+    assertEquals("x/canary.yaml:3", suite.scenarios().getFirst().location());
   }
 
   @Test

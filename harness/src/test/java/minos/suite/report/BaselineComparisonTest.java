@@ -39,13 +39,14 @@ class BaselineComparisonTest {
       long ok, long micros, long recovery, long check, String finding) {
     assertEquals(
         List.of("nightly.raft-kv.register kill: " + finding.replace(";", ",") + " (medians)."),
-        BaselineComparison.worse(night(3, VALID, ok, micros, recovery, check), THEN, HALF));
+        BaselineComparison.regressions(night(3, VALID, ok, micros, recovery, check), THEN, HALF));
   }
 
   @Test
   void bears_what_is_within_the_tolerance() {
     assertEquals(
-        List.of(), BaselineComparison.worse(night(3, VALID, 86, 5900, 1100, 590), THEN, HALF));
+        List.of(),
+        BaselineComparison.regressions(night(3, VALID, 86, 5900, 1100, 590), THEN, HALF));
   }
 
   @Test
@@ -55,17 +56,17 @@ class BaselineComparisonTest {
 
     assertEquals(
         List.of(nothing),
-        BaselineComparison.worse(night(2, VALID, 10, 9000, 9000, 9000), THEN, HALF));
+        BaselineComparison.regressions(night(2, VALID, 10, 9000, 9000, 9000), THEN, HALF));
     assertEquals(
         List.of(nothing),
-        BaselineComparison.worse(THEN, night(2, VALID, 90, 4000, 800, 400), HALF));
+        BaselineComparison.regressions(THEN, night(2, VALID, 90, 4000, 800, 400), HALF));
   }
 
   @Test
   void excuses_no_violation() {
     SuiteReport violated = night(3, INVALID, 90, 4000, 800, 400);
 
-    assertEquals(1, BaselineComparison.worse(violated, violated, HALF).size());
+    assertEquals(1, BaselineComparison.regressions(violated, violated, HALF).size());
     assertEquals(1, violated.verdict().exitCode());
   }
 

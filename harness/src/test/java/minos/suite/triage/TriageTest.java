@@ -66,7 +66,7 @@ class TriageTest {
     Triage.Result result = Triage.of(memory, stored, Optional.of("found"));
     memory = result.memory();
     last = result.report();
-    return last.tracked().findings().stream()
+    return last.findingSummary().findings().stream()
         .map(it -> it.status().label() + " " + it.key().inWords())
         .collect(Collectors.joining("; "));
   }
@@ -85,7 +85,7 @@ class TriageTest {
   }
 
   private FindingText first() {
-    return new FindingText(last.tracked().findings().getFirst());
+    return new FindingText(last.findingSummary().findings().getFirst());
   }
 
   @Test
@@ -108,10 +108,10 @@ class TriageTest {
     assertEquals(0, exitCode());
     assertEquals("known missing write after kill", night(replays(FORGETS, 3, run()), passed(1)));
     assertEquals("gone missing write after kill", night(replays(FORGETS, 1, run()), passed(1)));
-    assertEquals("█▄▄·· fixed in c3..c5", first().picture() + " " + first().commits());
+    assertEquals("█▄▄·· fixed in c3..c5", first().sparkline() + " " + first().commitRange());
     assertEquals("", night(passed(1)));
     assertEquals("returned missing write after kill", night(failed(FORGETS)));
-    assertEquals("introduced in c5..c7", first().commits());
+    assertEquals("introduced in c5..c7", first().commitRange());
     assertEquals(1, exitCode());
   }
 
@@ -132,11 +132,12 @@ class TriageTest {
   void gets_a_warning_to_remove_its_quarantine_only_when_it_is_gone() {
     accept(UNSYNCED);
     night(failed(UNSYNCED));
-    assertEquals(List.of(), last.tracked().warnings());
+    assertEquals(List.of(), last.findingSummary().warnings());
 
     night(replays(UNSYNCED, 4, run()));
     assertEquals(
-        List.of("n.yaml:9: 02643819 is gone; remove its quarantine."), last.tracked().warnings());
+        List.of("n.yaml:9: 02643819 is gone; remove its quarantine."),
+        last.findingSummary().warnings());
   }
 
   @Test
@@ -168,7 +169,8 @@ class TriageTest {
     accept(UNSYNCED);
     night(failed(seen(MISSING, "power-loss"), seen(CRASH, "power-loss")));
 
-    assertEquals("It had a crash: KeyError, in recover", last.bad().getFirst().reason());
+    assertEquals(
+        "It had a crash: KeyError, in recover", last.casesFailingSuite().getFirst().reason());
   }
 
   @Test
@@ -215,7 +217,7 @@ class TriageTest {
     night(replays(UNSYNCED, 1, run(seen(MISSING, "power-loss"))), failed(FORGETS));
     night(replays(UNSYNCED, 4, run()));
 
-    assertEquals("fixed in c1..c3", first().commits());
+    assertEquals("fixed in c1..c3", first().commitRange());
   }
 
   @Test
@@ -247,10 +249,10 @@ class TriageTest {
   void gets_one_warning_if_a_quarantine_of_cases_covers_it() {
     accept(new Quarantine.Cases("*kill*"));
     night(failed(seen(CRASH)));
-    assertEquals(1, last.tracked().warnings().size());
+    assertEquals(1, last.findingSummary().warnings().size());
     night(passed(1));
     night(failed(seen(CRASH)));
-    assertEquals(List.of(), last.tracked().warnings());
+    assertEquals(List.of(), last.findingSummary().warnings());
     assertEquals(0, exitCode());
   }
 
@@ -262,7 +264,7 @@ class TriageTest {
 
     assertEquals("known missing write after kill", night(failed(FORGETS), failed(raw)));
     assertEquals(1, memory.findings().size());
-    assertEquals("since c1 or earlier", first().commits());
+    assertEquals("since c1 or earlier", first().commitRange());
     assertEquals(1, exitCode());
   }
 
@@ -277,7 +279,7 @@ class TriageTest {
     IntStream.range(0, 10).forEach(any -> night(passed(6)));
     night(failed(shrunk(MISSING, trigger)), passed(passedTonight));
 
-    assertEquals(range, first().commits());
+    assertEquals(range, first().commitRange());
   }
 
   @Test

@@ -19,17 +19,17 @@ import minos.json.JsonTrees;
 import minos.run.Workload;
 
 /**
- * The operations of a generator program. It runs once for each batch, so that it needs no state,
- * and any batch can be made again.
+ * The operations of a generator program. The program runs once for each batch, so it needs no state
+ * and any batch can be regenerated.
  */
 final class GeneratedBatches {
-  private static final int SIZE = 1_000;
-  private static final Duration LIMIT = Duration.ofSeconds(10);
+  private static final int BATCH_SIZE = 1_000;
+  private static final Duration BATCH_TIMEOUT = Duration.ofSeconds(10);
 
   private final String workload;
   private final UserProgram program;
   private final Workload.Options options;
-  private final Map<Long, CompletableFuture<Batch>> recent = new ConcurrentHashMap<>();
+  private final Map<Long, CompletableFuture<Batch>> recentBatches = new ConcurrentHashMap<>();
 
   private record Batch(List<Invocation> load, List<Invocation> finalReads) {}
 
@@ -40,67 +40,72 @@ final class GeneratedBatches {
   }
 
   /**
-   * @throws ClientContractViolationException if the program fails, now or later
+   * Returns the generator of the load.
+   *
+   * @throws ClientContractViolationException if the program fails, now or for a later batch
    */
   Generator load() {
-    Batch first = batch(0);
-    return at(0, first.load, 0);
+    Batch first = awaitBatch(0);
+    return generatorAt(0, first.load, 0);
   }
 
   List<Invocation> finalReads() {
-    return batch(0).finalReads;
+    return awaitBatch(0).finalReads;
   }
 
-  private Generator at(long number, List<Invocation> load, int position) {
+  private Generator generatorAt(long batchNumber, List<Invocation> load, int position) {
     return context -> {
       if (position == load.size()) {
-        recent.keySet().removeIf(old -> old > 0 && old < number);
-        return at(number + 1, batch(number + 1).load, 0).next(context);
+        recentBatches.keySet().removeIf(old -> old > 0 && old < batchNumber);
+        return generatorAt(batchNumber + 1, awaitBatch(batchNumber + 1).load, 0).next(context);
       }
       if (position == load.size() / 2) { // The event loop must not wait for the program.
-        CompletableFuture<Batch> unused = begin(number + 1);
+        CompletableFuture<Batch> unused = startBatch(batchNumber + 1);
       }
-      return new Generator.Next.Invoke(load.get(position), at(number, load, position + 1));
+      return new Generator.Next.Invoke(
+          load.get(position), generatorAt(batchNumber, load, position + 1));
     };
   }
 
-  private Batch batch(long number) {
+  private Batch awaitBatch(long batchNumber) {
     try {
-      return begin(number).join();
+      return startBatch(batchNumber).join();
     } catch (CompletionException e) {
       throw new ClientContractViolationException(
           String.valueOf(Objects.requireNonNull(e.getCause()).getMessage()));
     }
   }
 
-  private CompletableFuture<Batch> begin(long number) {
-    return recent.computeIfAbsent(
-        number,
+  private CompletableFuture<Batch> startBatch(long batchNumber) {
+    return recentBatches.computeIfAbsent(
+        batchNumber,
         any ->
             CompletableFuture.supplyAsync(
-                () -> generate(number), task -> Thread.ofPlatform().daemon().start(task)));
+                () -> generate(batchNumber), task -> Thread.ofPlatform().daemon().start(task)));
   }
 
-  private Batch generate(long number) {
+  private Batch generate(long batchNumber) {
     String request =
         JsonTrees.object()
-            .put("seed", new Seed(options.seed()).child("batch " + number).below(Integer.MAX_VALUE))
-            .put("first", number * SIZE)
-            .put("count", SIZE)
+            .put(
+                "seed",
+                new Seed(options.seed()).child("batch " + batchNumber).below(Integer.MAX_VALUE))
+            .put("first", batchNumber * BATCH_SIZE)
+            .put("count", BATCH_SIZE)
             .put("keys", options.keys())
             .toString();
     Batch batch = new Batch(new ArrayList<>(), new ArrayList<>());
     try (RunningUserProgram running = program.start()) {
       boolean unused =
-          running.within(
-              LIMIT,
+          running.exchangeWithin(
+              BATCH_TIMEOUT,
               request,
               it -> {
                 read(it, request, batch);
                 return true;
               });
     }
-    if (batch.load.isEmpty() || (number == 0 && batch.finalReads.isEmpty())) {
+    if (batch.load.isEmpty() || (batchNumber == 0 && batch.finalReads.isEmpty())) {
       throw program.failure(
           batch.load.isEmpty()
               ? "wrote no operation"
@@ -123,7 +128,7 @@ final class GeneratedBatches {
       if (!fields.path("f").isTextual()) {
         throw program.wrongLine(line.get(), "which has no \"f\", the name of the operation");
       }
-      if (batch.load.size() + batch.finalReads.size() > 10 * SIZE) {
+      if (batch.load.size() + batch.finalReads.size() > 10 * BATCH_SIZE) {
         throw program.failure(
             "wrote far more operations than its request has in \"count\"; it must end after these");
       }

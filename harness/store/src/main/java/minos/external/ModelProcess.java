@@ -10,11 +10,11 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The process of a model program, which answers each line with one. The program keeps no state, so
- * it is ended when nobody needs it, and started again. Thread-safe.
+ * The process of a model program, which answers each line with one line. The program keeps no
+ * state, so it is stopped when idle and restarted on demand. Thread-safe.
  */
 final class ModelProcess<T> {
-  private static final Duration LIMIT = Duration.ofSeconds(5);
+  private static final Duration ANSWER_TIMEOUT = Duration.ofSeconds(5);
   private static final long IDLE_SECONDS = 3;
 
   /** A batch must fit into the pipe, since nobody reads answers while it is written. */
@@ -23,15 +23,21 @@ final class ModelProcess<T> {
   private final UserProgram program;
   private final Function<String, T> parser;
   private @Nullable RunningUserProgram running;
-  private boolean wasAskedLately;
+  private boolean wasUsedRecently;
   private boolean hasAnswered;
-  private boolean takesBatches = true;
+  private boolean supportsBatches = true;
 
-  /** Kept, since a program that hangs would cost its time limit for each object. */
+  /**
+   * The failure is remembered, since a hanging program would otherwise cost one timeout for each
+   * object.
+   */
   private @Nullable String failure;
 
   /**
-   * @param parser of an answer; throws {@link IllegalArgumentException} for a wrong one
+   * Does not start the program yet.
+   *
+   * @param parser parses an answer; throws {@link IllegalArgumentException} if the answer is
+   *     malformed
    */
   ModelProcess(UserProgram program, Function<String, T> parser) {
     this.program = program;
@@ -39,7 +45,9 @@ final class ModelProcess<T> {
   }
 
   /**
-   * @throws IllegalArgumentException if the program fails, now or earlier
+   * Sends requests and returns their answers, in the same order.
+   *
+   * @throws IllegalArgumentException if the program fails, or has failed earlier
    */
   synchronized List<T> ask(List<String> requests) {
     List<T> answers = new ArrayList<>();
@@ -51,9 +59,9 @@ final class ModelProcess<T> {
       try {
         answers.addAll(exchange(batch));
       } catch (IllegalArgumentException e) {
-        // Some programs take whatever one read returns for one request.
+        // Retry without batches: some programs treat whatever one read returns as a single request.
         failure = batch.size() == 1 ? e.getMessage() : null;
-        takesBatches = false;
+        supportsBatches = false;
         kill();
       }
     }
@@ -63,7 +71,7 @@ final class ModelProcess<T> {
   private List<String> nextBatch(List<String> waiting) {
     int count = 1;
     int characters = waiting.getFirst().length();
-    while (takesBatches && hasAnswered && count < waiting.size()) {
+    while (supportsBatches && hasAnswered && count < waiting.size()) {
       characters += waiting.get(count).length();
       if (characters > BATCH_CHARACTERS_MAX) {
         break;
@@ -76,30 +84,31 @@ final class ModelProcess<T> {
   private List<T> exchange(List<String> batch) {
     if (running == null) {
       running = program.start();
-      finishWhenIdle(running);
+      scheduleIdleCheck(running);
     }
-    wasAskedLately = true;
+    wasUsedRecently = true;
     List<T> answers =
-        running.within(
-            LIMIT,
+        running.exchangeWithin(
+            ANSWER_TIMEOUT,
             batch.getFirst(),
             it -> {
               for (String request : batch) {
                 it.write(request);
               }
               it.flush();
-              List<T> read = new ArrayList<>();
-              while (read.size() < batch.size()) {
-                read.add(parser.apply(it.readAnswer()));
+              List<T> parsedAnswers = new ArrayList<>();
+              while (parsedAnswers.size() < batch.size()) {
+                parsedAnswers.add(parser.apply(it.readAnswer()));
               }
-              return read;
+              return parsedAnswers;
             });
     hasAnswered = true;
     return answers;
   }
 
-  private void finishWhenIdle(RunningUserProgram started) {
-    // On a thread of its own, since the timer must not wait for a step that it has to end.
+  private void scheduleIdleCheck(RunningUserProgram started) {
+    // Uses a separate thread, since the timer must not block on a model step that it has to time
+    // out.
     Future<?> unused =
         RunningUserProgram.TIMERS.schedule(
             () -> Thread.startVirtualThread(() -> finishIfIdle(started)),
@@ -111,21 +120,21 @@ final class ModelProcess<T> {
     if (!started.equals(running)) {
       return;
     }
-    if (wasAskedLately) {
-      wasAskedLately = false;
-      finishWhenIdle(started);
+    if (wasUsedRecently) {
+      wasUsedRecently = false;
+      scheduleIdleCheck(started);
     } else {
       Optional<String> unused = finish();
     }
   }
 
   /**
-   * Ends the program, and returns why its answers cannot be trusted. They do not name their
-   * request, so only the end of its output shows whether it wrote a line too many, after which each
-   * answer was taken for that of another step.
+   * Stops the program, and returns the reason if its answers cannot be trusted. Answers do not name
+   * their request, so only the end of the output reveals an extra line, after which every answer
+   * was matched with the wrong step.
    */
   synchronized Optional<String> finish() {
-    if (running != null && running.hasMoreLines(LIMIT)) {
+    if (running != null && running.hasMoreLines(ANSWER_TIMEOUT)) {
       failure =
           program.title()
               + " wrote more lines than it was asked for; answer each line with exactly one, and"

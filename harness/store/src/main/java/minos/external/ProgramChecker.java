@@ -25,15 +25,15 @@ public record ProgramChecker(String name, UserProgram program) implements Checke
     try (RunningUserProgram running = program.start()) {
       return verdict(
           history,
-          running.within(
+          running.exchangeWithin(
               budget.time(),
               "the history",
               it -> {
                 send(history, it);
                 String line = it.readAnswer();
-                Optional<String> more = it.read();
-                if (more.isPresent()) {
-                  throw program.wrongLine(more.get(), "after its verdict; write one line");
+                Optional<String> extraLine = it.read();
+                if (extraLine.isPresent()) {
+                  throw program.wrongLine(extraLine.get(), "after its verdict; write one line");
                 }
                 it.requireSuccess();
                 return line;
@@ -43,7 +43,10 @@ public record ProgramChecker(String name, UserProgram program) implements Checke
     }
   }
 
-  /** On a thread of its own, since a program may answer before it has read all. */
+  /**
+   * Writes the history on a separate thread, since a program may answer before it has read
+   * everything.
+   */
   private static void send(Columns history, RunningUserProgram running) {
     Thread.ofPlatform()
         .daemon()
@@ -55,7 +58,7 @@ public record ProgramChecker(String name, UserProgram program) implements Checke
               }
             });
             running.endInput();
-          } catch (IOException e) { // It has ended; its output tells how.
+          } catch (IOException e) { // The program has exited; its output shows why.
           }
         });
   }
@@ -76,11 +79,13 @@ public record ProgramChecker(String name, UserProgram program) implements Checke
   }
 
   /**
-   * @param shown indices of invocations or completions
+   * Builds the verdict for a violation that the program reported.
+   *
+   * @param opIndices the indices of the invocations or completions involved
    */
-  private Verdict invalid(Columns history, String reason, JsonNode shown) {
+  private Verdict invalid(Columns history, String reason, JsonNode opIndices) {
     Set<Long> indices =
-        shown
+        opIndices
             .valueStream()
             .filter(JsonNode::isIntegralNumber)
             .map(JsonNode::longValue)

@@ -24,23 +24,27 @@ public final class ProgramModel
     implements NondeterministicModel<String>, ExternalModel<Set<String>> {
   private static final String INITIAL = "null";
   private static final String IMPOSSIBLE = "impossible";
-  private static final long REMEMBERED_CHARACTERS_MAX = 1L << 25;
+  private static final long CACHED_CHARACTERS_MAX = 1L << 25;
 
   private final String name;
   private final UserProgram program;
   private final ModelProcess<Next<String>> process;
-  private final Map<String, Next<String>> byRequest = new HashMap<>();
-  private final Map<String, Next<String>> byAnswer = new HashMap<>();
+  private final Map<String, Next<String>> stepsByRequest = new HashMap<>();
+  private final Map<String, Next<String>> stepsByAnswer = new HashMap<>();
 
-  /** The end of a request; the search asks about each call in many states. */
+  /**
+   * Caches the part of a request that describes the call, since the search asks about each call in
+   * many states.
+   */
   private final IdentityHashMap<Call, String> printedCalls = new IdentityHashMap<>();
 
-  private long remembered;
+  private long cachedCharacters;
 
   public ProgramModel(String name, UserProgram program) {
     this.name = name;
     this.program = program;
-    this.process = new ModelProcess<>(program, line -> byAnswer.computeIfAbsent(line, this::parse));
+    this.process =
+        new ModelProcess<>(program, line -> stepsByAnswer.computeIfAbsent(line, this::parse));
   }
 
   @Override
@@ -61,8 +65,8 @@ public final class ProgramModel
   @Override
   public synchronized Next<String> next(String state, Call call) {
     String request = request(state, call);
-    Next<String> known = byRequest.get(request);
-    return known != null ? known : ask(List.of(request)).getFirst();
+    Next<String> cached = stepsByRequest.get(request);
+    return cached != null ? cached : ask(List.of(request)).getFirst();
   }
 
   @Override
@@ -73,42 +77,42 @@ public final class ProgramModel
         requests.add(request(state, call));
       }
     }
-    requests.removeIf(byRequest::containsKey);
+    requests.removeIf(stepsByRequest::containsKey);
     List<Next<String>> unused = ask(requests);
   }
 
   private List<Next<String>> ask(List<String> requests) {
     List<Next<String>> answers = process.ask(requests);
     for (int i = 0; i < requests.size(); i++) {
-      byRequest.put(requests.get(i), answers.get(i));
-      remembered += requests.get(i).length();
+      stepsByRequest.put(requests.get(i), answers.get(i));
+      cachedCharacters += requests.get(i).length();
     }
     return answers;
   }
 
   private String request(String state, Call call) {
-    if (remembered > REMEMBERED_CHARACTERS_MAX) {
-      List.of(byRequest, byAnswer, printedCalls).forEach(Map::clear);
-      remembered = 0;
+    if (cachedCharacters > CACHED_CHARACTERS_MAX) {
+      List.of(stepsByRequest, stepsByAnswer, printedCalls).forEach(Map::clear);
+      cachedCharacters = 0;
     }
     return "{\"state\":" + state + printedCalls.computeIfAbsent(call, this::print);
   }
 
   private String print(Call call) {
     // Operations that are tried out before a run have no process yet.
-    Call.ByProcess by =
+    Call.ByProcess byProcess =
         call.argument() instanceof Call.ByProcess given
             ? given
             : new Call.ByProcess(0, call.argument());
     Map<String, @Nullable Object> fields = new LinkedHashMap<>();
-    fields.put("process", (long) by.process());
+    fields.put("process", (long) byProcess.process());
     fields.put("f", call.f());
-    fields.put("value", by.argument());
+    fields.put("value", byProcess.argument());
     if (call.known()) {
       fields.put("result", call.result());
     }
     String printed = "," + JsonLines.value(fields).substring(1);
-    remembered += printed.length();
+    cachedCharacters += printed.length();
     return printed;
   }
 
@@ -140,6 +144,6 @@ public final class ProgramModel
 
   @Override
   public String describeOne(String state) {
-    return state.equals(INITIAL) ? "nil" : UserProgram.quoted(state);
+    return state.equals(INITIAL) ? "nil" : UserProgram.abbreviate(state);
   }
 }

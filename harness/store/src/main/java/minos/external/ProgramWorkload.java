@@ -15,8 +15,11 @@ import minos.run.Workload;
 
 /** A workload whose operations come from a program. */
 public final class ProgramWorkload implements Workload {
-  /** How many operations a model gets before the run, so that most of its mistakes show at once. */
-  private static final int TRIED = 20;
+  /**
+   * How many operations are tried on a model before the run, so that most of its mistakes surface
+   * early.
+   */
+  private static final int TRIAL_OPERATIONS = 20;
 
   private final String name;
   private final UserProgram generator;
@@ -36,7 +39,7 @@ public final class ProgramWorkload implements Workload {
 
   @Override
   public String summary() {
-    return "the operations of " + String.join(" ", generator.command().words());
+    return "the operations of " + String.join(" ", generator.command().commandLine());
   }
 
   @Override
@@ -64,7 +67,7 @@ public final class ProgramWorkload implements Workload {
   private static <S> void tryOut(Model<S> model, Generator operations) {
     Generator next = operations;
     for (int tried = 0;
-        tried < TRIED
+        tried < TRIAL_OPERATIONS
             && next.next(new Generator.Context(0, 0))
                 instanceof Generator.Next.Invoke(Generator.Invocation invocation, Generator rest);
         tried++) {

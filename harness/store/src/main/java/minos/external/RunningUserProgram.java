@@ -23,43 +23,49 @@ final class RunningUserProgram implements AutoCloseable {
   static final ScheduledExecutorService TIMERS = timers();
 
   private static final long TICK_MILLIS = 250;
-  private static final int LINE_MAX = 1 << 24;
-  private static final int ERRORS_MAX = 1 << 14;
+  private static final int LINE_CHARS_MAX = 1 << 24;
+  private static final int STDERR_TAIL_LENGTH = 1 << 14;
 
   private final UserProgram program;
   private final Process process;
   private final Reader output;
-  private final CompletableFuture<String> errors = new CompletableFuture<>();
+  private final CompletableFuture<String> stderrTail = new CompletableFuture<>();
 
-  /** Until the limit of an exchange. A timer for each would take longer than most exchanges. */
+  /**
+   * The watchdog ticks until the current exchange times out. Scheduling a timer per exchange would
+   * take longer than most exchanges.
+   */
   private final AtomicLong ticksLeft = new AtomicLong(Long.MAX_VALUE);
 
   private final Future<?> watchdog;
-  private volatile boolean isLate;
+  private volatile boolean hasTimedOut;
 
-  /** {@link BufferedReader#readLine} has no limit, and its single characters are slow. */
+  /**
+   * Replaces a buffered reader: {@link BufferedReader#readLine} has no length limit, and reading
+   * single characters is slow.
+   */
   private final char[] buffer = new char[1 << 13];
 
-  private int next;
-  private int filled;
+  private int bufferPosition;
+  private int bufferLimit;
 
   /** What to write to the program, and how to read its answer. */
   interface Exchange<T> {
-    T with(RunningUserProgram running) throws IOException;
+    T perform(RunningUserProgram running) throws IOException;
   }
 
   RunningUserProgram(UserProgram program, Process process) {
     this.program = program;
     this.process = process;
     this.output = new InputStreamReader(process.getInputStream(), StandardCharsets.UTF_8);
-    Thread.ofPlatform().daemon().name("errors of a program").start(this::keepErrors);
+    Thread.ofPlatform().daemon().name("errors of a program").start(this::captureStderr);
     watchdog =
         TIMERS.scheduleWithFixedDelay(this::tick, TICK_MILLIS, TICK_MILLIS, TimeUnit.MILLISECONDS);
   }
 
   private void tick() {
     if (ticksLeft.decrementAndGet() < 0) {
-      isLate = true;
+      hasTimedOut = true;
       close();
     }
   }
@@ -72,41 +78,43 @@ final class RunningUserProgram implements AutoCloseable {
     return timers;
   }
 
-  private void keepErrors() {
-    String last = "";
-    byte[] part = new byte[ERRORS_MAX];
+  private void captureStderr() {
+    String tail = "";
+    byte[] chunk = new byte[STDERR_TAIL_LENGTH];
     try (InputStream in = process.getErrorStream()) {
-      for (int count = in.read(part); count >= 0; count = in.read(part)) {
-        last =
-            last.substring(Math.max(0, last.length() - ERRORS_MAX))
-                + new String(part, 0, count, StandardCharsets.UTF_8);
+      for (int count = in.read(chunk); count >= 0; count = in.read(chunk)) {
+        tail =
+            tail.substring(Math.max(0, tail.length() - STDERR_TAIL_LENGTH))
+                + new String(chunk, 0, count, StandardCharsets.UTF_8);
       }
-    } catch (IOException e) { // It was killed; what it wrote before counts.
+    } catch (IOException e) { // The program was killed; keep what it wrote before.
     }
-    errors.complete(last);
+    stderrTail.complete(tail);
   }
 
   /**
-   * @param about what it was asked, for messages
-   * @throws IllegalArgumentException if it ends before it has answered, or takes too long
+   * Performs an exchange with a timeout.
+   *
+   * @param request describes the request, for error messages
+   * @throws IllegalArgumentException if the program exits before it has answered, or takes too long
    */
-  <T> T within(Duration limit, String about, Exchange<T> exchange) {
+  <T> T exchangeWithin(Duration limit, String request, Exchange<T> exchange) {
     ticksLeft.set(limit.toMillis() / TICK_MILLIS);
     try {
-      return exchange.with(this);
+      return exchange.perform(this);
     } catch (IOException e) {
       throw program.failure(
-          isLate
+          hasTimedOut
               ? "did not answer %s within %d s; does it flush its output?"
-                  .formatted(UserProgram.quoted(about), limit.toSeconds())
+                  .formatted(UserProgram.abbreviate(request), limit.toSeconds())
               : "%s before it answered %s%s"
-                  .formatted(fate(), UserProgram.quoted(about), lastError()));
+                  .formatted(describeExit(), UserProgram.abbreviate(request), lastError()));
     } finally {
       ticksLeft.set(Long.MAX_VALUE);
     }
   }
 
-  private String fate() {
+  private String describeExit() {
     return process
         .onExit()
         .thenApply(ended -> "exited with code " + ended.exitValue())
@@ -115,8 +123,9 @@ final class RunningUserProgram implements AutoCloseable {
   }
 
   private String lastError() {
-    String words = CrashReasonFinder.in(errors.completeOnTimeout("", 1, TimeUnit.SECONDS).join());
-    return words.isEmpty() ? "" : ": " + words;
+    String reason =
+        CrashReasonFinder.reasonIn(stderrTail.completeOnTimeout("", 1, TimeUnit.SECONDS).join());
+    return reason.isEmpty() ? "" : ": " + reason;
   }
 
   void write(String line) throws IOException {
@@ -135,15 +144,15 @@ final class RunningUserProgram implements AutoCloseable {
   Optional<String> read() throws IOException {
     StringBuilder line = new StringBuilder();
     while (fill()) {
-      int from = next;
-      while (next < filled && buffer[next] != '\n') {
-        next++;
+      int from = bufferPosition;
+      while (bufferPosition < bufferLimit && buffer[bufferPosition] != '\n') {
+        bufferPosition++;
       }
-      if (line.append(buffer, from, next - from).length() > LINE_MAX) {
+      if (line.append(buffer, from, bufferPosition - from).length() > LINE_CHARS_MAX) {
         throw program.failure("wrote a line of more than 16 MB");
       }
-      if (next < filled) {
-        next++;
+      if (bufferPosition < bufferLimit) {
+        bufferPosition++;
         if (!line.toString().isBlank()) {
           break;
         }
@@ -154,36 +163,38 @@ final class RunningUserProgram implements AutoCloseable {
 
   /** Waits until the buffer has a character; false at the end of the output. */
   private boolean fill() throws IOException {
-    if (next >= filled) {
-      filled = output.read(buffer);
-      next = 0;
+    if (bufferPosition >= bufferLimit) {
+      bufferLimit = output.read(buffer);
+      bufferPosition = 0;
     }
-    return filled > 0;
+    return bufferLimit > 0;
   }
 
   String readAnswer() throws IOException {
     return read().orElseThrow(EOFException::new);
   }
 
-  /** Ends its input, and returns whether it writes more than was read, within the limit. */
+  /**
+   * Closes the program's input, and returns whether any unread output follows before the timeout.
+   */
   boolean hasMoreLines(Duration limit) {
-    return within(
+    return exchangeWithin(
         limit,
         "the end of its input",
         it -> {
           try {
             endInput();
-            while (fill() && Character.isWhitespace(buffer[next])) {
-              next++;
+            while (fill() && Character.isWhitespace(buffer[bufferPosition])) {
+              bufferPosition++;
             }
-            return next < filled;
+            return bufferPosition < bufferLimit;
           } catch (IOException e) { // It was killed at the limit, which is no mistake here.
             return false;
           }
         });
   }
 
-  /** Waits for its end. */
+  /** Waits for the program to exit, and throws unless its exit code is 0. */
   void requireSuccess() throws IOException {
     if (process.onExit().join().exitValue() != 0) {
       throw new EOFException();

@@ -14,13 +14,15 @@ import minos.local.ProcessGroups;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A program of the user that reads and writes JSON lines.
+ * A user's program that reads and writes JSON lines.
  *
- * @param title for messages, such as {@code store.yaml:9: the model}
+ * @param title the name of the program in messages, such as {@code store.yaml:9: the model}
  */
 public record UserProgram(String title, LocalProgram command) {
 
   /**
+   * Starts the program.
+   *
    * @throws IllegalArgumentException if it does not start
    */
   RunningUserProgram start() {
@@ -31,12 +33,14 @@ public record UserProgram(String title, LocalProgram command) {
     }
   }
 
-  IllegalArgumentException failure(String what) {
-    return new IllegalArgumentException(title + " " + what);
+  IllegalArgumentException failure(String problem) {
+    return new IllegalArgumentException(title + " " + problem);
   }
 
   /**
-   * @throws IllegalArgumentException if the line is no JSON
+   * Parses a line of the program's output.
+   *
+   * @throws IllegalArgumentException if the line is not JSON
    */
   JsonNode json(String line) {
     try {
@@ -47,10 +51,10 @@ public record UserProgram(String title, LocalProgram command) {
   }
 
   IllegalArgumentException wrongLine(String line, String why) {
-    return failure("wrote '%s', %s".formatted(quoted(line), why));
+    return failure("wrote '%s', %s".formatted(abbreviate(line), why));
   }
 
-  public static String quoted(String line) {
+  public static String abbreviate(String line) {
     return line.replaceFirst("(?s)(.{150}).+", "$1...");
   }
 
@@ -59,7 +63,10 @@ public record UserProgram(String title, LocalProgram command) {
     return JsonValueNormalizer.canonical(JsonTrees.value(node));
   }
 
-  /** The same for a line. It does without Jackson's mapper, which is slow to load. */
+  /**
+   * Converts a line of JSON to a value for the history. Avoids Jackson's mapper, which is slow to
+   * load.
+   */
   @Nullable Object value(String line) {
     try {
       return JsonValueNormalizer.canonical(JsonOpParser.value(line));

@@ -1,6 +1,6 @@
 /**
- * Generators, models and checkers that are programs of the user, in any language. They speak JSON
- * lines.
+ * Generators, models and checkers that are the user's programs, in any language. They read and
+ * write JSON lines.
  */
 @NullMarked
 package minos.external;

@@ -10,12 +10,12 @@ import minos.yaml.YamlFields;
  * A known failure, which does not fail a suite until the quarantine expires.
  *
  * @param owner who will fix the failure
- * @param reason of the failure, with the issue
+ * @param reason the cause of the failure, with a reference to its issue
  * @param expires the last day of the quarantine
- * @param where file and line
+ * @param location the file and line of the entry
  */
 public record Quarantine(
-    Target target, String owner, String reason, LocalDate expires, String where) {
+    Target target, String owner, String reason, LocalDate expires, String location) {
   public static final String KEY = "quarantine";
   private static final String FINDING = "finding";
   private static final String CASES = "cases";
@@ -28,73 +28,77 @@ public record Quarantine(
   public record Cases(String pattern) implements Target {}
 
   /**
-   * @param store whose description has the entry; empty for one of a suite, which applies to all
+   * The finding with a given fingerprint.
+   *
+   * @param store the store whose description contains the entry; empty for an entry in a suite,
+   *     which applies to all stores
    */
   public record OneFinding(String fingerprint, Optional<String> store) implements Target {}
 
   public static List<Quarantine> inSuite(YamlFields root) {
-    return root.parts(KEY).stream()
-        .map(part -> part.has(CASES) ? ofCases(part) : ofFinding(part, Optional.empty()))
+    return root.sections(KEY).stream()
+        .map(entry -> entry.has(CASES) ? ofCases(entry) : ofFinding(entry, Optional.empty()))
         .toList();
   }
 
   public static List<Quarantine> inDescription(YamlFields root, String store) {
-    return root.parts(KEY).stream().map(part -> ofFinding(part, Optional.of(store))).toList();
+    return root.sections(KEY).stream().map(entry -> ofFinding(entry, Optional.of(store))).toList();
   }
 
-  private static Quarantine ofCases(YamlFields part) {
-    if (part.has(FINDING)) {
-      throw part.error(CASES, "cannot be combined with 'finding'; drop it");
+  private static Quarantine ofCases(YamlFields entry) {
+    if (entry.has(FINDING)) {
+      throw entry.error(CASES, "cannot be combined with 'finding'; drop it");
     }
-    part.requireKnownKeys(CASES, "owner", "reason", "expires");
-    return parse(part, new Cases(part.required(CASES, "'*.lock *'")));
+    entry.requireKnownKeys(CASES, "owner", "reason", "expires");
+    return parse(entry, new Cases(entry.required(CASES, "'*.lock *'")));
   }
 
-  private static Quarantine ofFinding(YamlFields part, Optional<String> store) {
-    part.requireKnownKeys(FINDING, "owner", "reason", "expires");
-    part.matching(FINDING, "[0-9a-f]{8}", "expected the eight hex digits that a suite prints");
-    return parse(part, new OneFinding(part.required(FINDING, "03bcd4a4"), store));
+  private static Quarantine ofFinding(YamlFields entry, Optional<String> store) {
+    entry.requireKnownKeys(FINDING, "owner", "reason", "expires");
+    entry.matching(FINDING, "[0-9a-f]{8}", "expected the eight hex digits that a suite prints");
+    return parse(entry, new OneFinding(entry.required(FINDING, "03bcd4a4"), store));
   }
 
-  private static Quarantine parse(YamlFields part, Target target) {
-    String expires = part.required("expires", "2027-01-31");
+  private static Quarantine parse(YamlFields entry, Target target) {
+    String expires = entry.required("expires", "2027-01-31");
     try {
       return new Quarantine(
           target,
-          part.required("owner", "storage"),
-          part.required("reason", "'#123: leases'"),
+          entry.required("owner", "storage"),
+          entry.required("reason", "'#123: leases'"),
           LocalDate.parse(expires),
-          part.place());
+          entry.place());
     } catch (DateTimeParseException e) {
-      throw part.error("expires", "is '" + expires + "'; write a date like 2027-01-31");
+      throw entry.error("expires", "is '" + expires + "'; write a date like 2027-01-31");
     }
   }
 
   /**
-   * The entry that accepts a finding. Without quotes, editors take {@code 1234e567} for a number.
+   * Formats the entry that quarantines a finding. The fingerprint is quoted, since editors would
+   * read {@code 1234e567} as a number.
    */
   public static String lineToPaste(String fingerprint, LocalDate today) {
     return "- {finding: \"%s\", owner: TEAM, reason: \"ISSUE\", expires: %s}"
         .formatted(fingerprint, today.plusDays(SUGGESTED_DAYS));
   }
 
-  /** The pattern of the names of its cases; empty if it names a finding. */
+  /** The pattern for the names of the covered cases; empty if the entry names a finding. */
   public Optional<String> cases() {
     return target instanceof Cases(String pattern) ? Optional.of(pattern) : Optional.empty();
   }
 
   public boolean covers(String store, String fingerprint) {
-    return target instanceof OneFinding one
-        && one.fingerprint().equals(fingerprint)
-        && one.store().orElse(store).equals(store);
+    return target instanceof OneFinding finding
+        && finding.fingerprint().equals(fingerprint)
+        && finding.store().orElse(store).equals(store);
   }
 
   public boolean isExpired(LocalDate today) {
     return today.isAfter(expires);
   }
 
-  /** Such as {@code quarantined until 2026-12-31 for storage: #123 lease reads}. */
-  public String sentence() {
+  /** Describes the entry: {@code quarantined until 2026-12-31 for storage: #123 lease reads}. */
+  public String description() {
     return "quarantined until " + expires + " for " + owner + ": " + reason;
   }
 
@@ -103,9 +107,9 @@ public record Quarantine(
     String covered =
         switch (target) {
           case Cases cases -> cases.pattern();
-          case OneFinding one -> one.fingerprint();
+          case OneFinding finding -> finding.fingerprint();
         };
     return "The quarantine of '%s' expired on %s: %s must fix the failure (%s), or extend the quarantine in %s."
-        .formatted(covered, expires, owner, reason, where);
+        .formatted(covered, expires, owner, reason, location);
   }
 }

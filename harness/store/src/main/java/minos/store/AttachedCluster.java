@@ -18,71 +18,74 @@ import minos.store.world.StoreWorld;
 import minos.time.RealTime;
 import minos.time.Time;
 
-/** A cluster that outlives the run, which therefore removes its data. */
+/** A cluster that outlives the run, so the run has to remove its own data. */
 final class AttachedCluster extends ServerCluster {
-  private final ClusterPlaceholders places;
+  private final ClusterPlaceholders placeholders;
   private final RunKeys keys;
 
   AttachedCluster(
-      StoreWorld.Prepared prepared,
+      StoreWorld.PreparedServers prepared,
       Supplier<StoreAdapter> adapter,
       RunKeys keys,
       Time time,
       StartProgress progress)
       throws ClusterFailed {
     super(prepared.servers(), adapter, time, progress);
-    this.places = prepared.cluster();
+    this.placeholders = prepared.cluster();
     this.keys = keys;
   }
 
-  /** Uses connections of its own, since those of the run may be broken. */
+  /** Opens new connections, since the run's connections may be broken. */
   @Override
   public Optional<String> removeOwnData() {
-    Optional<BuiltInClientDescription> builtIn = places.store().clients().driver();
+    Optional<BuiltInClientDescription> builtIn = placeholders.store().clients().driver();
     return Optional.of(builtIn.map(this::removeByPrefix).orElseGet(this::removeByRequests));
   }
 
   private String removeByPrefix(BuiltInClientDescription client) {
     String data = "the data of this run (" + keys.prefix() + "*)";
     try (StoreDriver driver =
-        client.connect(places, places.ofClients(), keys.prefix(), new RealTime())) {
+        client.connect(
+            placeholders, placeholders.clientFacingServers(), keys.prefix(), new RealTime())) {
       return driver
           .removeAll()
-          .map(why -> "cannot remove " + data + ": " + places.store().source().secrets().mask(why))
+          .map(why ->
+              "cannot remove " + data + ": " + placeholders.store().source().secrets().mask(why))
           .orElse("removed " + data);
     }
   }
 
   private String removeByRequests() {
-    String remains = "the keys of this run, from %d on, remain".formatted(keys.firstKey());
+    String leftoverMessage = "the keys of this run, from %d on, remain".formatted(keys.firstKey());
     if (keys.hasOtherObjects()) {
-      return remains + ": only registers can be deleted";
+      return leftoverMessage + ": only registers can be deleted";
     }
-    if (!places.store().clients().operations().contains("delete")) {
-      return remains + "; add the operation 'delete' to remove them";
+    if (!placeholders.store().clients().operations().contains("delete")) {
+      return leftoverMessage + "; add the operation 'delete' to remove them";
     }
-    Optional<String> obstacle = places.store().whyUnconfined(RunKeys.removal(0));
+    Optional<String> obstacle = placeholders.store().whyUnconfined(RunKeys.removal(0));
     if (obstacle.isPresent()) {
-      return remains + "; " + obstacle.get();
+      return leftoverMessage + "; " + obstacle.get();
     }
-    Deque<Op> left = new ArrayDeque<>(keys.removals());
-    places.ofClients().forEach(server -> removeAt(server, left));
-    return left.isEmpty()
+    Deque<Op> pendingRemovals = new ArrayDeque<>(keys.removals());
+    placeholders.clientFacingServers().forEach(server -> removeAt(server, pendingRemovals));
+    return pendingRemovals.isEmpty()
         ? "removed the %,d keys of this run".formatted(keys.removals().size())
-        : remains + ": no server deleted " + left.getFirst().key();
+        : leftoverMessage + ": no server deleted " + pendingRemovals.getFirst().key();
   }
 
-  /** Goes on until the server refuses one; the next may be the leader. */
-  private void removeAt(ServerLocation server, Deque<Op> left) {
-    if (left.isEmpty()) {
+  /** Deletes keys until the server refuses a deletion; the next server may be the leader. */
+  private void removeAt(ServerLocation server, Deque<Op> pendingRemovals) {
+    if (pendingRemovals.isEmpty()) {
       return;
     }
-    try (StoreTrialClient client = StoreTrialClient.of(places, server, keys.prefix())) {
-      while (!left.isEmpty() && client.ask(left.getFirst()).completion().type() == Op.Type.OK) {
-        left.removeFirst();
+    try (StoreTrialClient client = StoreTrialClient.of(placeholders, server, keys.prefix())) {
+      while (!pendingRemovals.isEmpty()
+          && client.perform(pendingRemovals.getFirst()).completion().type() == Op.Type.OK) {
+        pendingRemovals.removeFirst();
       }
     } catch (ClusterFailed e) {
-      // The client program has failed; the user hears what remains.
+      // The client program has failed; the caller reports which keys remain.
     }
   }
 }

@@ -25,8 +25,10 @@ final class DescribedClusterStarter {
   private DescribedClusterStarter() {}
 
   /**
+   * Starts a cluster, and falls back to fewer kinds of faults if the world requires that.
+   *
    * @param runsClientPrograms whether the cluster starts the client program of the store
-   * @param reached receives the addresses of the servers
+   * @param addressListener receives the addresses of the servers
    */
   static Cluster start(
       StoreDescription described,
@@ -34,13 +36,14 @@ final class DescribedClusterStarter {
       RunKeys keys,
       Setup setup,
       Time time,
-      Consumer<ClusterPlaceholders> reached)
+      Consumer<ClusterPlaceholders> addressListener)
       throws ClusterFailed {
     StoreDescription store = described.withNodes(setup.nodes());
     if (store.clients().driver().isPresent()) {
       store.clients().driver().get().requireAvailable();
     }
-    // Before the first request, since a run that is killed cannot name what it has left.
+    // Announce the keys before the first request, since a killed run cannot report what it has left
+    // behind.
     keys.notice().ifPresent(line -> LOG.info("{}", line));
     keys.notice().ifPresent(setup.progress()::notice);
     StoreWorld world = StoreWorld.of(setup.deployment().world());
@@ -49,9 +52,9 @@ final class DescribedClusterStarter {
           runsClientPrograms ? Optional.of(new ClientPrograms()) : Optional.empty();
       Optional<Servers> servers = Optional.empty();
       try {
-        StoreWorld.Prepared prepared = world.prepare(store, setup, time);
+        StoreWorld.PreparedServers prepared = world.prepare(store, setup, time);
         servers = Optional.of(prepared.servers());
-        reached.accept(prepared.cluster());
+        addressListener.accept(prepared.cluster());
         Supplier<StoreAdapter> adapter =
             () -> new DescribedStoreAdapter(setup, prepared, programs, keys, time);
         return store.attached().isPresent()

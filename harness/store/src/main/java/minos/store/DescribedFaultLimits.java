@@ -16,8 +16,11 @@ import minos.store.description.StoreDescription;
 /** The faults that are unavailable because a store description lacks the keys for them. */
 record DescribedFaultLimits(StoreDescription store) {
 
-  /** Corrects what a world lacks for any store: a fault is available if one role can have it. */
-  Map<Capability, String> correct(Map<Capability, String> lacks) {
+  /**
+   * Adjusts the capabilities that a world lacks in general to this store: a fault is available if
+   * at least one role supports it.
+   */
+  Map<Capability, String> adjustForStore(Map<Capability, String> missing) {
     List.of(
             Capability.MEMBERSHIP,
             Capability.MEMBER_ROLES,
@@ -26,22 +29,25 @@ record DescribedFaultLimits(StoreDescription store) {
             Capability.SPARES,
             Capability.CUSTOM_FAULTS,
             Capability.UPGRADE)
-        .forEach(lacks::remove);
-    List<Map<Capability, String>> ofRoles = store.hitRoles().stream().map(this::of).toList();
-    ofRoles
+        .forEach(missing::remove);
+    List<Map<Capability, String>> missingByRole =
+        store.faultTargetRoles().stream().map(this::missingCapabilities).toList();
+    missingByRole
         .getFirst()
         .forEach((capability, why) -> {
-          if (ofRoles.stream().allMatch(each -> each.containsKey(capability))) {
-            lacks.putIfAbsent(capability, why);
+          if (missingByRole.stream().allMatch(each -> each.containsKey(capability))) {
+            missing.putIfAbsent(capability, why);
           }
         });
-    return lacks;
+    return missing;
   }
 
   /** Whether a role has the keys that only faults of this family need. */
   boolean describes(Fault.Family family) {
     Predicate<Capability> isDescribed =
-        capability -> store.hitRoles().stream().anyMatch(role -> !of(role).containsKey(capability));
+        capability ->
+            store.faultTargetRoles().stream()
+                .anyMatch(role -> !missingCapabilities(role).containsKey(capability));
     return switch (family) {
       case DISK -> isDescribed.test(Capability.LOG_FILES);
       case MEMBERS -> isDescribed.test(Capability.MEMBERSHIP);
@@ -51,36 +57,38 @@ record DescribedFaultLimits(StoreDescription store) {
     };
   }
 
-  Map<Capability, String> of(RoleDescription role) {
-    Map<Capability, String> lacks = new EnumMap<>(Capability.class);
-    String who =
+  Map<Capability, String> missingCapabilities(RoleDescription role) {
+    Map<Capability, String> missing = new EnumMap<>(Capability.class);
+    String subject =
         store.source().file() + (store.hasRoles() ? ", in the role " + role.name() + "," : "");
     Optional<MembershipRequests> members = role.requests().members();
     if (members.map(MembershipRequests::areAutomatic).orElse(true)) {
-      lacks.put(Capability.MEMBERSHIP, who + " defines no requests in 'members'");
+      missing.put(Capability.MEMBERSHIP, subject + " defines no requests in 'members'");
     }
     Map.of(Change.ADD_LEARNER, Capability.LEARNERS, Change.TRANSFER, Capability.TRANSFER)
         .forEach((change, capability) -> {
           if (members.filter(it -> it.has(change)).isEmpty()) {
-            lacks.put(capability, "%s defines no '%s' in 'members'".formatted(who, change.label()));
+            missing.put(
+                capability, "%s defines no '%s' in 'members'".formatted(subject, change.label()));
           }
         });
     if (members.isEmpty()) {
-      lacks.put(
+      missing.put(
           Capability.WIPE,
-          who + " does not define in 'members' how a server that lost its disk rejoins");
+          subject + " does not define in 'members' how a server that lost its disk rejoins");
     }
     if (!store.promises().survivesEmptyDisk()) {
-      lacks.put(Capability.WIPE_RESTART, who + " has no 'empty-disk: true' in 'promises'");
+      missing.put(Capability.WIPE_RESTART, subject + " has no 'empty-disk: true' in 'promises'");
     }
-    if (store.withSpares(role).size() == role.nodes().size()) {
-      lacks.put(Capability.SPARES, who + " has no spare nodes; a role with 'joins' defines them");
+    if (store.nodesAndSpares(role).size() == role.nodes().size()) {
+      missing.put(
+          Capability.SPARES, subject + " has no spare nodes; a role with 'joins' defines them");
     }
     if (role.requests().faults().isEmpty()) {
-      lacks.put(Capability.CUSTOM_FAULTS, who + " defines no 'faults'");
+      missing.put(Capability.CUSTOM_FAULTS, subject + " defines no 'faults'");
     }
     if (!role.versions().areSeveral()) {
-      lacks.put(Capability.UPGRADE, who + " defines no 'versions'");
+      missing.put(Capability.UPGRADE, subject + " defines no 'versions'");
     }
     Map.of(
             StoredFiles.Kind.LOG,
@@ -89,9 +97,9 @@ record DescribedFaultLimits(StoreDescription store) {
             Capability.SNAPSHOT_FILES)
         .forEach((kind, files) -> {
           if (!role.server().files().stored().containsKey(kind)) {
-            lacks.put(files, "%s names no '%s' in 'files'".formatted(who, kind.label()));
+            missing.put(files, "%s names no '%s' in 'files'".formatted(subject, kind.label()));
           }
         });
-    return lacks;
+    return missing;
   }
 }

@@ -51,7 +51,7 @@ public class DescribedStoreSystem extends ExecSystem implements WorkloadSource, 
    * @param file name of the description, for messages
    * @param text its content
    */
-  public static DescribedStoreSystem described(String file, String text) {
+  public static DescribedStoreSystem fromDescription(String file, String text) {
     return new DescribedStoreSystem(
         StoreDescriptionParser.read(file, text, Path.of(""), StoreChoices.NONE));
   }
@@ -68,7 +68,9 @@ public class DescribedStoreSystem extends ExecSystem implements WorkloadSource, 
 
   @Override
   public Optional<String> workload() {
-    return new StoreWorkloads(store).usual().filter(name -> !name.equals(StoreWorkloads.REGISTER));
+    return new StoreWorkloads(store)
+        .defaultWorkload()
+        .filter(name -> !name.equals(StoreWorkloads.REGISTER));
   }
 
   @Override
@@ -80,19 +82,19 @@ public class DescribedStoreSystem extends ExecSystem implements WorkloadSource, 
   public BallastLimits ballast(Test test) {
     StoreClients clients = store.clients();
     String workload = test.clients().workload();
-    if (!clients.hasOnRegister("read") || !clients.hasOnRegister("write")) {
+    if (!clients.supportsOnRegister("read") || !clients.supportsOnRegister("write")) {
       return BallastLimits.none("the description has no registers");
     }
-    // A watch sees the changes of all keys, and a workload of the user's may mean anything by
-    // write.
-    if ((clients.driver().isEmpty() && workload.equals(ReaderPositions.WATCHES))
-        || new StoreWorkloads(store).own(workload).isPresent()) {
+    // A watch sees the changes of all keys, and a user-defined workload may give 'write' any
+    // meaning.
+    if ((clients.driver().isEmpty() && workload.equals(ReaderPositions.WATCH_WORKLOAD))
+        || new StoreWorkloads(store).userDefined(workload).isPresent()) {
       return BallastLimits.none("it could disturb the workload " + workload);
     }
     OptionalInt bytes = test.clients().settings().ballastBytes();
     return bytes.isEmpty()
         ? BallastLimits.OFF
-        : new BallastLimits(bytes, clients.hasOnRegister("delete"), Optional.empty());
+        : new BallastLimits(bytes, clients.supportsOnRegister("delete"), Optional.empty());
   }
 
   @Override
@@ -102,14 +104,15 @@ public class DescribedStoreSystem extends ExecSystem implements WorkloadSource, 
 
   @Override
   public Optional<String> refuses(String workload) {
-    StoreWorkloads all = new StoreWorkloads(store);
-    return all.has(workload)
+    StoreWorkloads storeWorkloads = new StoreWorkloads(store);
+    return storeWorkloads.canRun(workload)
         ? Optional.empty()
-        : Optional.of(String.join(", ", workloads()) + ", because " + all.whyNot(workload));
+        : Optional.of(
+            String.join(", ", workloads()) + ", because " + storeWorkloads.whyCannotRun(workload));
   }
 
-  public StoreDescription.ForSuites forSuites() {
-    return store.forSuites();
+  public StoreDescription.SuiteSettings suiteSettings() {
+    return store.suiteSettings();
   }
 
   /** The workloads that the store supports. */
@@ -129,7 +132,7 @@ public class DescribedStoreSystem extends ExecSystem implements WorkloadSource, 
 
   @Override
   public boolean pipelinesRequests() {
-    return store.clients().pipelineRequests();
+    return store.clients().canPipeline();
   }
 
   @Override
@@ -139,11 +142,11 @@ public class DescribedStoreSystem extends ExecSystem implements WorkloadSource, 
 
   @Override
   public Map<String, String> defaultOptions() {
-    boolean allowsNone =
+    boolean allowsNoFaults =
         store.attached().isPresent()
             && store.promises().faults().equals(List.of(Fault.Family.CUSTOM.label()))
             && customFaults().isEmpty();
-    return allowsNone ? Map.of("faults", "none") : super.defaultOptions();
+    return allowsNoFaults ? Map.of("faults", "none") : super.defaultOptions();
   }
 
   @Override
@@ -206,7 +209,7 @@ public class DescribedStoreSystem extends ExecSystem implements WorkloadSource, 
   public Map<String, String> customFaults() {
     Map<String, String> summaries = new LinkedHashMap<>();
     store
-        .hitRoles()
+        .faultTargetRoles()
         .forEach(role ->
             role.requests()
                 .faults()
@@ -217,7 +220,7 @@ public class DescribedStoreSystem extends ExecSystem implements WorkloadSource, 
 
   @Override
   public Map<Capability, String> lacks(World world) {
-    return new DescribedFaultLimits(store).correct(lacks(world, Optional.of(store)));
+    return new DescribedFaultLimits(store).adjustForStore(lacks(world, Optional.of(store)));
   }
 
   @Override
@@ -232,7 +235,7 @@ public class DescribedStoreSystem extends ExecSystem implements WorkloadSource, 
 
   @Override
   public Map<Capability, String> lacksInRole(String role) {
-    return new DescribedFaultLimits(store).of(store.role(role));
+    return new DescribedFaultLimits(store).missingCapabilities(store.role(role));
   }
 
   @Override
@@ -243,7 +246,7 @@ public class DescribedStoreSystem extends ExecSystem implements WorkloadSource, 
   @Override
   public Set<World> worlds() {
     return StoreWorld.all().stream()
-        .filter(world -> world.runs(store))
+        .filter(world -> world.canRun(store))
         .map(StoreWorld::world)
         .collect(Collectors.toSet());
   }

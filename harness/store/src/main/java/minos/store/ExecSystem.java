@@ -24,8 +24,8 @@ import minos.store.world.StoreWorld;
 import minos.time.Time;
 
 /**
- * The entry {@code exec} of the catalogue: what is known of any described store. Its program makes
- * it a {@link DescribedStoreSystem}.
+ * The catalogue entry {@code exec}, with the properties that all described stores share. Given a
+ * {@code --program}, it yields a {@link DescribedStoreSystem}.
  */
 public class ExecSystem implements SystemUnderTest {
   @Override
@@ -94,8 +94,9 @@ public class ExecSystem implements SystemUnderTest {
   }
 
   @Override
-  public List<String> removeLeftovers(World world, List<BrokenOff> broken) throws ClusterFailed {
-    return StoreWorld.of(world).removeLeftovers(broken);
+  public List<String> removeLeftovers(World world, List<BrokenOff> abandonedRuns)
+      throws ClusterFailed {
+    return StoreWorld.of(world).removeLeftovers(abandonedRuns);
   }
 
   @Override
@@ -103,7 +104,7 @@ public class ExecSystem implements SystemUnderTest {
     return this;
   }
 
-  /** The strongest test that Minos knows. */
+  /** Defaults to the strongest test: all available faults, on the dense schedule. */
   @Override
   public Map<String, String> defaultOptions() {
     return Map.of("faults", NamedFaults.AVAILABLE, "fault-schedule", SchedulePattern.DENSE.label());

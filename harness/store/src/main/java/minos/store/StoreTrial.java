@@ -36,30 +36,32 @@ import minos.untested.NotTestedText;
 
 /**
  * Tries out a store description: starts servers, performs each operation, and shows the request,
- * the answer, and how Minos interprets the answer. A mistake in the file shows here within seconds,
- * where in a run it would look like a fault of the store.
+ * the answer, and how Minos interprets the answer. A mistake in the file shows up here within
+ * seconds, whereas in a run it would look like a bug in the store.
  */
 public record StoreTrial(StoreDescription store) {
   /**
    * An operation with its request, answer and interpretation.
    *
    * @param operation such as {@code write 1 7}
-   * @param understood such as {@code ok 7}
-   * @param objection why that cannot be right; empty if it can
-   * @param isNil whether it succeeded without a value
+   * @param interpretation how Minos interprets the answer, such as {@code ok 7}
+   * @param problem why the result cannot be right; empty if it is plausible
+   * @param isNil whether the operation succeeded without a value
    */
   public record Step(
       String operation,
       String request,
       String answer,
-      String understood,
-      String objection,
+      String interpretation,
+      String problem,
       boolean isNil) {}
 
   /** Receives each step as soon as it has ended. */
   public interface Listener extends StartProgress {
     /**
-     * @param command of the server, or that its image has it
+     * Called for each server that has started.
+     *
+     * @param command the server's command, or a note that its image starts it
      * @param address such as {@code client 127.0.0.1:10022}
      */
     void started(String node, String command, String address);
@@ -69,14 +71,16 @@ public record StoreTrial(StoreDescription store) {
     /**
      * Called at the end if an answer was not as expected.
      *
-     * @param output the last output of the server that answered, or that there was none
+     * @param output the last output of the server that answered, or a note that there was none
      */
     void logged(String node, String output);
   }
 
   /**
-   * @throws IllegalArgumentException with one clear line if the file describes no store, or none
-   *     with these choices
+   * Creates a trial for a description file.
+   *
+   * @throws IllegalArgumentException with a one-line message if the file is not a valid
+   *     description, or does not allow these choices
    */
   public static StoreTrial of(Path file, StoreChoices choices) {
     try {
@@ -104,9 +108,9 @@ public record StoreTrial(StoreDescription store) {
    *
    * @throws IllegalArgumentException with the reason if that is not possible
    */
-  public World world(Optional<World> asked) {
+  public World world(Optional<World> requested) {
     DescribedStoreSystem system = new DescribedStoreSystem(store);
-    World world = asked.orElseGet(() -> usualWorld(system));
+    World world = requested.orElseGet(() -> defaultWorld(system));
     if (!system.worlds().contains(world)) {
       throw new IllegalArgumentException(
           world.hasVirtualTime()
@@ -134,8 +138,9 @@ public record StoreTrial(StoreDescription store) {
     }
     OptionalInt limit = new DescribedStoreSystem(store).definedNodes();
     int count = options.get(RunOptions.NODES).getOrDefault("", 1);
-    int usual = store.hasPeers() ? options.find(RunOptions.HOSTS).map(List::size).orElse(count) : 1;
-    int nodes = options.has(RunOptions.NODES) ? count : limit.orElse(usual);
+    int defaultCount =
+        store.hasPeers() ? options.find(RunOptions.HOSTS).map(List::size).orElse(count) : 1;
+    int nodes = options.has(RunOptions.NODES) ? count : limit.orElse(defaultCount);
     int defined = limit.orElse(0);
     if (nodes < 1) {
       throw new IllegalArgumentException("--nodes " + nodes + ": must be at least 1");
@@ -147,7 +152,7 @@ public record StoreTrial(StoreDescription store) {
     return nodes;
   }
 
-  private static World usualWorld(DescribedStoreSystem system) {
+  private static World defaultWorld(DescribedStoreSystem system) {
     List<World> worlds = system.worlds().stream().sorted().toList();
     return worlds.stream()
         .filter(world -> !world.isRemote() && system.unavailable(world).isEmpty())
@@ -156,9 +161,11 @@ public record StoreTrial(StoreDescription store) {
   }
 
   /**
+   * Starts the cluster and tries all operations.
+   *
    * @param world see {@link #world}
    * @param hosts see {@link Deployment#hosts}
-   * @return whether each operation came to what was expected
+   * @return whether every operation had the expected result
    */
   public boolean run(World world, int nodes, List<String> hosts, Listener listener)
       throws ClusterFailed {
@@ -183,30 +190,34 @@ public record StoreTrial(StoreDescription store) {
         .ownWorkloads()
         .forEach(workload -> workload.checker(new Workload.Options(1, 1, 1))); // tries its model
     NotTestedText.sentences(store.leftOut()).forEach(line -> listener.at(line, ""));
-    new StoreWorkloads(store).unconfined().forEach(why -> listener.notice("not tried: " + why));
-    AtomicReference<ClusterPlaceholders> reached = new AtomicReference<>();
+    new StoreWorkloads(store)
+        .unconfinedReasons()
+        .forEach(why -> listener.notice("not tried: " + why));
+    AtomicReference<ClusterPlaceholders> placeholdersRef = new AtomicReference<>();
     RunKeys keys = new RunKeys(store);
     try (Cluster cluster =
-        DescribedClusterStarter.start(store, false, keys, setup, new RealTime(), reached::set)) {
-      ClusterPlaceholders places = reached.get();
+        DescribedClusterStarter.start(
+            store, false, keys, setup, new RealTime(), placeholdersRef::set)) {
+      ClusterPlaceholders placeholders = placeholdersRef.get();
       cluster
           .roles()
           .nodes(role -> role.use() != NodeRole.Use.SPARE)
-          .forEach(node -> tell(listener, places, node));
-      List<String> ofClients = new ArrayList<>(cluster.roles().clientNodes());
-      Optional<String> leader = cluster.leader().filter(ofClients::contains);
-      ofClients.sort(Comparator.comparing(node -> !leader.equals(Optional.of(node))));
-      StoreTrialSender sender = new StoreTrialSender(places, keys, listener, new AtomicInteger());
+          .forEach(node -> reportStarted(listener, placeholders, node));
+      List<String> clientNodes = new ArrayList<>(cluster.roles().clientNodes());
+      Optional<String> leader = cluster.leader().filter(clientNodes::contains);
+      clientNodes.sort(Comparator.comparing(node -> !leader.equals(Optional.of(node))));
+      StoreTrialSender sender =
+          new StoreTrialSender(placeholders, keys, listener, new AtomicInteger());
       Optional<StoreTrialStep> probe = StoreTrialStep.probe(steps);
-      Optional<String> serving =
-          probe.isEmpty() ? Optional.empty() : sender.firstSuccess(ofClients, probe.get());
-      String asked = serving.orElse(ofClients.getFirst());
-      boolean asExpected = sender.tryAll(asked, steps);
+      Optional<String> servingNode =
+          probe.isEmpty() ? Optional.empty() : sender.findServingNode(clientNodes, probe.get());
+      String targetNode = servingNode.orElse(clientNodes.getFirst());
+      boolean asExpected = sender.tryAll(targetNode, steps);
       if (asExpected
-          && serving.isPresent()
+          && servingNode.isPresent()
           && store.hasPeers()
           && probe.orElseThrow().op().f().equals("write")) {
-        asExpected = sender.isReplicated(ofClients);
+        asExpected = sender.isReplicated(clientNodes);
       }
       cluster.removeOwnData().ifPresent(line -> listener.at(line, ""));
       List<String> deaths = new ArrayList<>(cluster.deaths());
@@ -215,22 +226,26 @@ public record StoreTrial(StoreDescription store) {
       }
       if (!asExpected) {
         listener.logged(
-            asked, masked(cluster.nodes().get(setup.nodes().indexOf(asked)).lastWords()));
+            targetNode, masked(cluster.nodes().get(setup.nodes().indexOf(targetNode)).lastWords()));
       }
       return asExpected;
     }
   }
 
-  private void tell(Listener listener, ClusterPlaceholders places, String node) {
-    RoleDescription role = places.store().roleOf(node);
+  private void reportStarted(Listener listener, ClusterPlaceholders placeholders, String node) {
+    RoleDescription role = placeholders.store().roleOf(node);
     listener.started(
         store.hasRoles() ? node + " (" + role.name() + ")" : node,
         (role.hasImage() && !role.hasCommand() ? "started by its image " : "")
             + masked(
-                role.initial(node).server().words(places.ofServer(node)).stream()
+                role
+                    .initialVersion(node)
+                    .server()
+                    .commandWords(placeholders.ofServer(node))
+                    .stream()
                     .map(word -> word.isEmpty() ? "''" : word)
                     .collect(Collectors.joining(" "))),
-        addresses(places.fromHere(node)));
+        addresses(placeholders.external(node)));
   }
 
   private static String addresses(ServerLocation server) {
@@ -238,7 +253,7 @@ public record StoreTrial(StoreDescription store) {
         .map(port ->
             "%s %s:%d"
                 .formatted(
-                    port.getKey(), server.reachedAt(List.of(port.getKey())), port.getValue()))
+                    port.getKey(), server.addressFor(List.of(port.getKey())), port.getValue()))
         .collect(Collectors.joining(", "));
   }
 

@@ -38,19 +38,25 @@ import minos.time.RealTime;
  */
 interface StoreTrialClient extends AutoCloseable {
   /**
-   * @param answer as it came; empty if none came
+   * A request, its answer, and the resulting completion.
+   *
+   * @param answer the raw answer; empty if none arrived
    */
   record Exchange(String request, String answer, Completion completion) {}
 
   /**
+   * Performs an operation and waits for its result.
+   *
    * @throws ClusterFailed if no further operation can be tried
    */
-  Exchange ask(Op op) throws ClusterFailed;
+  Exchange perform(Op op) throws ClusterFailed;
 
   @Override
   void close();
 
   /**
+   * Creates the kind of client that the description specifies.
+   *
    * @param prefix see {@link RunKeys#prefix}
    */
   static StoreTrialClient of(ClusterPlaceholders cluster, ServerLocation server, String prefix)
@@ -67,7 +73,7 @@ interface StoreTrialClient extends AutoCloseable {
   /** Sends the request like {@link DescribedStoreClient}. */
   final class ByRequest implements StoreTrialClient {
     private static final int SHOWN_LENGTH = 4_000;
-    private static final Duration PATIENCE = Duration.ofSeconds(5);
+    private static final Duration TIMEOUT = Duration.ofSeconds(5);
 
     private final StoreDescription store;
     private final ServerLocation server;
@@ -80,13 +86,14 @@ interface StoreTrialClient extends AutoCloseable {
     }
 
     @Override
-    public Exchange ask(Op op) {
-      RequestDescription call = store.clients().call(op);
-      Map<String, String> values = DescribedStoreClient.values(server, call.request(), op);
+    public Exchange perform(Op op) {
+      RequestDescription call = store.clients().requestFor(op);
+      Map<String, String> values =
+          DescribedStoreClient.placeholderValues(server, call.request(), op);
       ExchangeLog log = new ExchangeLog(SHOWN_LENGTH);
       RequestResult result =
-          sender.askWhole(
-              call, values, store.clients().connection().timeout().orElse(PATIENCE), log);
+          sender.askForCompleteAnswer(
+              call, values, store.clients().connection().timeout().orElse(TIMEOUT), log);
       return new Exchange(
           log.entries().getFirst(),
           log.entries().stream().skip(1).collect(Collectors.joining("\n")),
@@ -101,7 +108,7 @@ interface StoreTrialClient extends AutoCloseable {
 
   /** Uses a built-in client of Minos. */
   final class ByDriver implements StoreTrialClient {
-    private static final Duration PATIENCE = Duration.ofSeconds(10);
+    private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
     private final String name;
     private final RealTime time = new RealTime();
@@ -119,11 +126,11 @@ interface StoreTrialClient extends AutoCloseable {
     }
 
     @Override
-    public Exchange ask(Op op) {
+    public Exchange perform(Op op) {
       List<Completion> results = new ArrayList<>();
       client.invoke(op, results::add);
       Completion completion =
-          time.await(PATIENCE, () -> !results.isEmpty())
+          time.await(TIMEOUT, () -> !results.isEmpty())
               ? results.getFirst()
               : new Completion(Op.Type.INFO, op.value(), Map.of("error", "no answer within 10 s"));
       return new Exchange(
@@ -131,7 +138,7 @@ interface StoreTrialClient extends AutoCloseable {
           String.valueOf(
               completion
                   .extra()
-                  .getOrDefault("error", ClientProgramProtocol.text(completion.value()))),
+                  .getOrDefault("error", ClientProgramProtocol.toJson(completion.value()))),
           completion);
     }
 
@@ -145,20 +152,20 @@ interface StoreTrialClient extends AutoCloseable {
   /** Sends the request like {@link ExternalProgramClient}. */
   final class ByProgram implements StoreTrialClient, ClientProgram.Listener {
     private static final String NAME = "client";
-    private static final long PATIENCE_SECONDS = 20;
+    private static final long TIMEOUT_SECONDS = 20;
 
     private final ServerLocation server;
     private final ClientPrograms programs = new ClientPrograms();
     private final BlockingQueue<String> lines = new LinkedBlockingQueue<>();
     private final ClientProgram program;
-    private final String place;
-    private volatile String end = "";
+    private final String location;
+    private volatile String exitReason = "";
     private long lastId;
 
     ByProgram(ClientProgramDescription command, ClusterPlaceholders cluster, ServerLocation server)
         throws ClusterFailed {
       this.server = server;
-      this.place = command.place();
+      this.location = command.place();
       try {
         program = programs.start(NAME, command.command(server.node(), cluster), this);
       } catch (IOException e) {
@@ -175,28 +182,29 @@ interface StoreTrialClient extends AutoCloseable {
     }
 
     @Override
-    public void ended(String how) {
-      end = how;
+    public void ended(String reason) {
+      exitReason = reason;
       lines.add("");
     }
 
     @Override
-    public Exchange ask(Op op) throws ClusterFailed {
+    public Exchange perform(Op op) throws ClusterFailed {
       String request = ClientProgramProtocol.request(++lastId, op);
       program.send(request);
-      String line = next();
-      if (line.isEmpty() && !end.isEmpty()) {
-        String words = programs.lastOutput(NAME);
+      String line = awaitLine();
+      if (line.isEmpty() && !exitReason.isEmpty()) {
+        String lastOutput = programs.lastOutput(NAME);
         throw new ClusterFailed(
             "%s: client %s before it answered %s%s"
-                .formatted(place, end, op.f(), words.isEmpty() ? "" : ": " + words));
+                .formatted(
+                    location, exitReason, op.f(), lastOutput.isEmpty() ? "" : ": " + lastOutput));
       }
       try {
-        ClientProgramProtocol.Result result = ClientProgramProtocol.result(line);
+        ClientProgramProtocol.Result result = ClientProgramProtocol.parseResult(line);
         if (result.id() != lastId) {
           throw new ClientProgramProtocol.Malformed("answered request " + result.id());
         }
-        result.requireFits(op);
+        result.requireValidFor(op);
         return new Exchange(
             request, line, ExternalProgramClient.completion(op, result, server.node()));
       } catch (ClientProgramProtocol.Malformed e) {
@@ -206,9 +214,9 @@ interface StoreTrialClient extends AutoCloseable {
       }
     }
 
-    private String next() {
+    private String awaitLine() {
       try {
-        String line = lines.poll(PATIENCE_SECONDS, TimeUnit.SECONDS);
+        String line = lines.poll(TIMEOUT_SECONDS, TimeUnit.SECONDS);
         return line == null ? "" : line;
       } catch (InterruptedException e) {
         Thread.currentThread().interrupt();

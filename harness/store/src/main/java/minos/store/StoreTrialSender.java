@@ -18,20 +18,20 @@ import minos.time.Polling;
 
 /** Performs the steps of a {@link StoreTrial} at the nodes of a running cluster. */
 record StoreTrialSender(
-    ClusterPlaceholders places, RunKeys keys, Listener listener, AtomicInteger requestIds) {
+    ClusterPlaceholders placeholders, RunKeys keys, Listener listener, AtomicInteger requestIds) {
   /** A new cluster may need several rounds to elect its first leader. */
-  private static final int ELECTIONS = 5;
+  private static final int ELECTION_ROUNDS_MAX = 5;
 
-  /** Finds a node that takes changes; in many stores only the leader does. */
-  Optional<String> firstSuccess(List<String> nodes, StoreTrialStep probe) throws ClusterFailed {
+  /** Finds a node that accepts changes; in many stores only the leader does. */
+  Optional<String> findServingNode(List<String> nodes, StoreTrialStep probe) throws ClusterFailed {
     listener.at("waiting for the first successful " + probe.op().f(), "");
     List<String> serving = new ArrayList<>();
     boolean unused =
         Polling.untilAnswered(
-            places.store().takeover().multipliedBy(ELECTIONS),
+            placeholders.store().takeover().multipliedBy(ELECTION_ROUNDS_MAX),
             () -> {
               for (String node : nodes) {
-                if (once(node, probe).objection().isEmpty()) {
+                if (attemptAt(node, probe).problem().isEmpty()) {
                   return serving.add(node);
                 }
               }
@@ -44,47 +44,56 @@ record StoreTrialSender(
     boolean asExpected = true;
     try (StoreTrialClient client = open(node)) {
       for (StoreTrialStep step : steps) {
-        Step tried = attempt(client, step);
-        if (asExpected && !tried.objection().isEmpty() && step.op().f().equals("read")) {
-          tried = later(client, step).orElse(tried);
+        Step result = attempt(client, step);
+        if (asExpected && !result.problem().isEmpty() && step.op().f().equals("read")) {
+          result = retryRead(client, step).orElse(result);
         }
-        listener.tried(tried);
-        asExpected &= tried.objection().isEmpty();
+        listener.tried(result);
+        asExpected &= result.problem().isEmpty();
       }
     }
     return asExpected;
   }
 
-  /** If a read is right a moment later, the store is late, and its description is not wrong. */
-  private Optional<Step> later(StoreTrialClient client, StoreTrialStep read) throws ClusterFailed {
+  /**
+   * Repeats a wrong read. If the result is right a moment later, the store merely lags, and its
+   * description is correct.
+   */
+  private Optional<Step> retryRead(StoreTrialClient client, StoreTrialStep read)
+      throws ClusterFailed {
     List<Step> repeats = new ArrayList<>();
     boolean isRight =
         Polling.untilAnswered(
-            places.store().takeover(),
+            placeholders.store().takeover(),
             () -> {
               repeats.add(attempt(client, read));
-              return repeats.getLast().objection().isEmpty();
+              return repeats.getLast().problem().isEmpty();
             });
-    Optional<Step> right = isRight ? Optional.of(repeats.getLast()) : Optional.empty();
-    right.ifPresent(any ->
+    Optional<Step> correctRead = isRight ? Optional.of(repeats.getLast()) : Optional.empty();
+    correctRead.ifPresent(any ->
         listener.notice(
             "the next read was right only when repeated; a run takes an old value for a"
                 + " violation, unless the file has promises: {reads: stale}"));
-    return right;
+    return correctRead;
   }
 
-  /** Servers that have not found one another pass all other steps, each on its own. */
+  /**
+   * Whether the probe key reaches every node. Servers that have not formed a cluster would each
+   * pass all other steps.
+   */
   boolean isReplicated(List<String> nodes) throws ClusterFailed {
     for (String node : nodes) {
-      Polling.Condition<ClusterFailed> knows = () -> !once(node, StoreTrialStep.PROBE_READ).isNil();
-      if (!Polling.untilAnswered(places.store().takeover().multipliedBy(ELECTIONS), knows)) {
-        Step read = once(node, StoreTrialStep.PROBE_READ);
+      Polling.Condition<ClusterFailed> hasProbeKey =
+          () -> !attemptAt(node, StoreTrialStep.PROBE_READ).isNil();
+      if (!Polling.untilAnswered(
+          placeholders.store().takeover().multipliedBy(ELECTION_ROUNDS_MAX), hasProbeKey)) {
+        Step read = attemptAt(node, StoreTrialStep.PROBE_READ);
         listener.tried(
             new Step(
                 read.operation() + " at " + node,
                 read.request(),
                 read.answer(),
-                read.understood(),
+                read.interpretation(),
                 "another node has this key: the servers form no cluster, this one lags, or 'absent'"
                     + " also fits a refusal",
                 read.isNil()));
@@ -94,20 +103,20 @@ record StoreTrialSender(
     return true;
   }
 
-  private Step once(String node, StoreTrialStep step) throws ClusterFailed {
+  private Step attemptAt(String node, StoreTrialStep step) throws ClusterFailed {
     try (StoreTrialClient client = open(node)) {
       return attempt(client, step);
     }
   }
 
   private StoreTrialClient open(String node) throws ClusterFailed {
-    return StoreTrialClient.of(places, places.fromHere(node), keys.prefix());
+    return StoreTrialClient.of(placeholders, placeholders.external(node), keys.prefix());
   }
 
   private Step attempt(StoreTrialClient client, StoreTrialStep step) throws ClusterFailed {
-    Op op = keys.sent(step.op());
+    Op op = keys.toStore(step.op());
     StoreTrialClient.Exchange exchange =
-        client.ask(
+        client.perform(
             new Op(
                 requestIds.incrementAndGet(),
                 op.time(),
@@ -117,21 +126,21 @@ record StoreTrialSender(
                 op.key(),
                 op.value(),
                 op.extra()));
-    Completion completion = keys.received(step.op(), exchange.completion());
-    Secrets secrets = places.store().source().secrets();
+    Completion completion = keys.fromStore(step.op(), exchange.completion());
+    Secrets secrets = placeholders.store().source().secrets();
     return new Step(
         step.toString(),
         secrets.mask(exchange.request()),
         secrets.mask(exchange.answer()),
-        secrets.mask(words(completion, step)),
-        secrets.mask(step.objection(completion)),
+        secrets.mask(describe(completion, step)),
+        secrets.mask(step.describeMismatch(completion)),
         completion.type() == Op.Type.OK && completion.value() == null);
   }
 
-  private static String words(Completion completion, StoreTrialStep step) {
+  private static String describe(Completion completion, StoreTrialStep step) {
     if (completion.type() == Op.Type.OK) {
       String value =
-          completion.value() == null ? "nil" : ClientProgramProtocol.text(completion.value());
+          completion.value() == null ? "nil" : ClientProgramProtocol.toJson(completion.value());
       return step.returnsValue() ? "ok " + value : "ok";
     }
     return completion.type().name().toLowerCase(Locale.ROOT)

@@ -26,48 +26,53 @@ record UnusedDescription(StoreDescription store, String workload) {
   }
 
   private Stream<NotTested> openQuestions() {
-    String mark = "# " + StoreDescription.OPEN;
+    String mark = "# " + StoreDescription.OPEN_QUESTION_PREFIX;
     List<String> lines = store.source().text().lines().toList();
     return IntStream.range(0, lines.size())
-        .filter(at -> lines.get(at).contains(mark))
-        .mapToObj(at ->
+        .filter(lineIndex -> lines.get(lineIndex).contains(mark))
+        .mapToObj(lineIndex ->
             new NotTested(
                 Kind.OPERATIONS,
                 Importance.HIGH,
-                "the open question in %s:%d".formatted(store.source().file(), at + 1),
-                lines.get(at).split(mark, 2)[1],
+                "the open question in %s:%d".formatted(store.source().file(), lineIndex + 1),
+                lines.get(lineIndex).split(mark, 2)[1],
                 "answer it, and remove the comment"));
   }
 
   private Stream<NotTested> operations() {
     StoreWorkloads workloads = new StoreWorkloads(store);
     Set<String> sent = operations(workloads, workload);
-    Map<String, String> senders = new LinkedHashMap<>();
+    Map<String, String> workloadByOperation = new LinkedHashMap<>();
     workloads
         .names()
         .forEach(other ->
-            operations(workloads, other).forEach(name -> senders.putIfAbsent(name, other)));
+            operations(workloads, other)
+                .forEach(name -> workloadByOperation.putIfAbsent(name, other)));
     // A built-in client has all operations, whether the store is meant for them or not.
     boolean areListed = !store.clients().operations().isEmpty();
-    return (areListed ? store.clients().operations() : senders.keySet())
+    return (areListed ? store.clients().operations() : workloadByOperation.keySet())
         .stream()
             .filter(name -> !sent.contains(name))
             .sorted()
             .map(name ->
-                senders.containsKey(name)
+                workloadByOperation.containsKey(name)
                     ? new NotTested(
                         Kind.OPERATIONS,
                         areListed ? Importance.HIGH : Importance.LOW,
                         name,
                         "not in the workload " + workload,
-                        "use --workload " + senders.get(name))
+                        "use --workload " + workloadByOperation.get(name))
                     : unusable(name, workloads));
   }
 
-  /** A workload of the user's own may send an operation so rarely that its sample has none. */
+  /**
+   * Reports an operation that no workload sends. That is uncertain with a user-defined workload,
+   * whose sample may miss a rare operation.
+   */
   private NotTested unusable(String operation, StoreWorkloads workloads) {
     boolean isCertain =
-        store.clients().ownWorkloads().isEmpty() && workloads.usual().equals(Optional.of(workload));
+        store.clients().ownWorkloads().isEmpty()
+            && workloads.defaultWorkload().equals(Optional.of(workload));
     return new NotTested(
         Kind.OPERATIONS,
         isCertain ? Importance.REQUIRED : Importance.HIGH,
@@ -83,7 +88,7 @@ record UnusedDescription(StoreDescription store, String workload) {
   }
 
   private Stream<NotTested> lateRepeats() {
-    return store.clients().calls().values().stream()
+    return store.clients().requests().values().stream()
             .noneMatch(call -> call.request().isRepeatable())
         ? Stream.empty()
         : Stream.of(
@@ -95,12 +100,15 @@ record UnusedDescription(StoreDescription store, String workload) {
                 "repeat it later in a client program"));
   }
 
-  /** One entry for each value, so that a suite can list those that none of its runs had. */
+  /**
+   * Returns one entry for each unused value, so that a suite can list the values that none of its
+   * runs used.
+   */
   private Stream<NotTested> otherSettings() {
     List<String> settings = new ArrayList<>();
     store
-        .forSuites()
-        .varied()
+        .suiteSettings()
+        .variedVariables()
         .forEach((name, values) ->
             values.stream()
                 .filter(value -> !value.equals(store.source().variables().get(name)))

@@ -62,13 +62,13 @@ public final class ContainerStore<D> implements SystemUnderTest {
   @FunctionalInterface
   public interface Read<D> {
     /**
-     * Returns a number or its text, or null if the key has no value; for a set or a list, a
-     * collection of these.
+     * Returns a number, also as a string, or null if the key has no value; for a set or a list,
+     * returns a collection of such numbers.
      */
     @Nullable Object read(D driver, String key) throws Exception;
   }
 
-  /** Writes a register; the value is a number as text. */
+  /** Writes a register; the value is a number as a string. */
   @FunctionalInterface
   public interface Write<D> {
     void write(D driver, String key, String value) throws Exception;
@@ -105,14 +105,14 @@ public final class ContainerStore<D> implements SystemUnderTest {
   public static <D> ContainerStore<D> of(
       List<? extends GenericContainer<?>> nodes, Connector<D> connector) {
     return new ContainerStore<>(
-        new UserContainers.Single(List.copyOf(nodes)), new DriverCalls<>(connector, Map.of()));
+        new UserContainers.Individual(List.copyOf(nodes)), new DriverCalls<>(connector, Map.of()));
   }
 
   /** A store whose nodes {@code n1, n2, ...} are these services; faults hit no other service. */
   public static <D> ContainerStore<D> of(
       ComposeContainer compose, List<String> services, Connector<D> connector) {
     return new ContainerStore<>(
-        new UserContainers.Composed(compose, List.copyOf(services)),
+        new UserContainers.ComposeServices(compose, List.copyOf(services)),
         new DriverCalls<>(connector, Map.of()));
   }
 
@@ -136,7 +136,7 @@ public final class ContainerStore<D> implements SystemUnderTest {
           List<?> pair = (List<?>) Objects.requireNonNull(value);
           if (!cas.compareAndSet(
               driver, key, String.valueOf(pair.getFirst()), String.valueOf(pair.getLast()))) {
-            throw DefiniteFailureException.because("another value");
+            throw DefiniteFailureException.dueToState("another value");
           }
           return value;
         });

@@ -24,7 +24,7 @@ final class DriverAdapter implements StoreAdapter {
   private static final Duration TAKEOVER = Duration.ofSeconds(10);
 
   private static final Duration START_LIMIT = Duration.ofSeconds(60);
-  private static final Duration READ_LIMIT = Duration.ofSeconds(10);
+  private static final Duration PROBE_TIMEOUT = Duration.ofSeconds(10);
   private static final Op PROBE = new Op(0, 0, 0, Op.Type.INVOKE, "read", "probe", null, Map.of());
 
   private final List<DriverSettings.Server> servers;
@@ -68,10 +68,10 @@ final class DriverAdapter implements StoreAdapter {
   /** Whether any node answers a read; in many stores only the leader does. */
   @Override
   public boolean isReady() {
-    return ParallelTasks.each(servers, RuntimeException.class, this::answers).contains(true);
+    return ParallelTasks.map(servers, RuntimeException.class, this::answersProbe).contains(true);
   }
 
-  private boolean answers(DriverSettings.Server server) {
+  private boolean answersProbe(DriverSettings.Server server) {
     FutureTask<Boolean> read =
         new FutureTask<>(() -> {
           try (StoreConnection connection = opener.open(server)) {
@@ -79,10 +79,10 @@ final class DriverAdapter implements StoreAdapter {
             return true;
           }
         });
-    // On a thread of its own, since the driver may have no timeout.
+    // Uses a separate thread, since the driver may have no timeout.
     Thread.ofPlatform().daemon().name("probe " + server.node()).start(read);
     try {
-      return read.get(READ_LIMIT.toSeconds(), TimeUnit.SECONDS);
+      return read.get(PROBE_TIMEOUT.toSeconds(), TimeUnit.SECONDS);
     } catch (ExecutionException e) {
       lastError =
           server.node() + ": " + String.valueOf(e.getCause()).lines().findFirst().orElse("");

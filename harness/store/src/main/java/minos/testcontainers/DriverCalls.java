@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * How the Java driver of a store performs operations.
  *
- * @param calls by the name of the operation
+ * @param calls the implementation of each operation, by name
  */
 record DriverCalls<D>(
     ContainerStore.Connector<D> connector, Map<String, ContainerStore.Call<D>> calls) {
@@ -30,7 +30,9 @@ record DriverCalls<D>(
   }
 
   /**
-   * @param prefix of all keys
+   * Connects a driver to a node.
+   *
+   * @param prefix the prefix of all keys
    */
   StoreConnection open(NodeAddress node, String prefix) throws Exception {
     D driver = connector.connect(node);
@@ -63,23 +65,24 @@ record DriverCalls<D>(
     }
     try {
       Object result = call.call(driver, key, op.value());
-      return StoreOperations.mayHaveResult(name) ? value(result) : op.value();
+      return StoreOperations.mayHaveResult(name) ? toHistoryValue(result) : op.value();
     } catch (IllegalArgumentException | AssertionError | LinkageError e) {
-      // Like any other failure of the driver; the first of these would be taken for a mistake of
-      // the workload.
+      // Treat these like any other driver failure; an IllegalArgumentException would be mistaken
+      // for an error in the workload.
       throw new IOException(e);
     }
   }
 
-  /** Converts a result to a value of a history, whose numbers drivers often return as text. */
-  private static @Nullable Object value(@Nullable Object result) {
+  /** Converts a result to a value for the history; drivers often return numbers as strings. */
+  private static @Nullable Object toHistoryValue(@Nullable Object result) {
     return switch (result) {
       case null -> null;
-      case Optional<?> maybe -> value(maybe.orElse(null));
-      case Collection<?> many -> many.stream().<@Nullable Object>map(DriverCalls::value).toList();
+      case Optional<?> maybe -> toHistoryValue(maybe.orElse(null));
+      case Collection<?> elements ->
+          elements.stream().<@Nullable Object>map(DriverCalls::toHistoryValue).toList();
       case Map<?, ?> fields -> fields;
-      case Boolean is -> is;
-      case byte[] bytes -> value(new String(bytes, StandardCharsets.UTF_8));
+      case Boolean flag -> flag;
+      case byte[] bytes -> toHistoryValue(new String(bytes, StandardCharsets.UTF_8));
       default ->
           result.toString().matches("-?\\d{1,18}")
               ? (Object) Long.valueOf(result.toString())

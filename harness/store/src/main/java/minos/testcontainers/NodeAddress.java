@@ -13,14 +13,16 @@ public interface NodeAddress {
   String host();
 
   /**
-   * @param port on which the server listens in its container
+   * Returns the port that a driver must connect to.
+   *
+   * @param port the port on which the server listens in its container
    */
   int port(int port);
 
   /** All nodes, for drivers that want to know the whole cluster. */
   List<NodeAddress> all();
 
-  /** Such as {@code 172.18.0.2:2379}. */
+  /** Formats the address of a port, such as {@code 172.18.0.2:2379}. */
   default String hostAndPort(int port) {
     return host() + ":" + port(port);
   }

@@ -21,15 +21,15 @@ sealed interface UserContainers {
   int count();
 
   /**
-   * Starts those that are not running.
+   * Starts the containers that are not running.
    *
-   * @param cleanUps receives what undoes that, also if the start fails
-   * @return the ids of all
+   * @param cleanUps receives the actions that stop them again, even if the start fails
+   * @return the ids of all containers
    */
   List<String> start(List<Runnable> cleanUps) throws ClusterFailed;
 
   /** Containers that each are one node. */
-  record Single(List<GenericContainer<?>> containers) implements UserContainers {
+  record Individual(List<GenericContainer<?>> containers) implements UserContainers {
     @Override
     public int count() {
       return containers.size();
@@ -37,23 +37,27 @@ sealed interface UserContainers {
 
     @Override
     public List<String> start(List<Runnable> cleanUps) {
-      List<GenericContainer<?>> idle =
+      List<GenericContainer<?>> unstarted =
           containers.stream().filter(it -> it.getContainerId() == null).toList();
       Set<GenericContainer<?>> started = new LinkedHashSet<>();
-      idle.forEach(node -> addIdle(node, started));
+      unstarted.forEach(node -> addUnstarted(node, started));
       cleanUps.add(() -> stop(List.copyOf(started)));
-      // In one call: a server may not be ready before its peers are, and each container's own
-      // start() would create another copy of a dependency that they share.
-      Startables.deepStart(idle.stream()).join();
+      // Start all in one call: a server may not be ready before its peers are, and each container's
+      // own start() would create another copy of a shared dependency.
+      Startables.deepStart(unstarted.stream()).join();
       return containers.stream().map(GenericContainer::getContainerId).toList();
     }
 
-    /** Adds the containers that a start would create. Only containers tell whether they run. */
-    private static void addIdle(Startable part, Set<GenericContainer<?>> idle) {
-      if (part instanceof GenericContainer<?> container && container.getContainerId() == null) {
-        idle.add(container);
+    /**
+     * Adds the containers that a start would create. Other kinds of dependencies do not report
+     * whether they are running.
+     */
+    private static void addUnstarted(Startable startable, Set<GenericContainer<?>> unstarted) {
+      if (startable instanceof GenericContainer<?> container
+          && container.getContainerId() == null) {
+        unstarted.add(container);
       }
-      part.getDependencies().forEach(dependency -> addIdle(dependency, idle));
+      startable.getDependencies().forEach(dependency -> addUnstarted(dependency, unstarted));
     }
 
     private static void stop(List<GenericContainer<?>> started) {
@@ -66,7 +70,7 @@ sealed interface UserContainers {
               .toList();
       ParallelTasks.forEach(started, RuntimeException.class, GenericContainer::stop);
       // An engine has addresses for about 30 networks, and a test may create one for each seed.
-      networks.stream().filter(Single::isUnused).forEach(Network::close);
+      networks.stream().filter(Individual::isUnused).forEach(Network::close);
     }
 
     private static boolean isUnused(Network network) {
@@ -80,7 +84,8 @@ sealed interface UserContainers {
   }
 
   /** Services of a compose file, of which each is one node. */
-  record Composed(ComposeContainer compose, List<String> services) implements UserContainers {
+  record ComposeServices(ComposeContainer compose, List<String> services)
+      implements UserContainers {
     @Override
     public int count() {
       return services.size();

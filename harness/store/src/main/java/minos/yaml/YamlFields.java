@@ -13,18 +13,20 @@ import java.util.regex.PatternSyntaxException;
 /**
  * Reads the values of a YAML mapping by key; every error names the line.
  *
- * @param unknown makes the message for an unknown key from the key and the known ones
+ * @param unknownKeyMessage builds the message for an unknown key, from that key and the known keys
  */
 public record YamlFields(
-    String file, YamlNode.Mapping mapping, BiFunction<String, Collection<String>, String> unknown) {
+    String file,
+    YamlNode.Mapping mapping,
+    BiFunction<String, Collection<String>, String> unknownKeyMessage) {
 
   public static YamlFields of(
       String file,
       YamlNode node,
       String what,
-      BiFunction<String, Collection<String>, String> unknown) {
+      BiFunction<String, Collection<String>, String> unknownKeyMessage) {
     if (node instanceof YamlNode.Mapping mapping) {
-      return new YamlFields(file, mapping, unknown);
+      return new YamlFields(file, mapping, unknownKeyMessage);
     }
     throw new MalformedYamlException(
         file,
@@ -37,7 +39,7 @@ public record YamlFields(
     for (Map.Entry<String, YamlNode.Entry> key : mapping.keys().entrySet()) {
       if (!known.contains(key.getKey())) {
         throw new MalformedYamlException(
-            file, key.getValue().line(), unknown.apply(key.getKey(), known));
+            file, key.getValue().line(), unknownKeyMessage.apply(key.getKey(), known));
       }
     }
   }
@@ -46,7 +48,7 @@ public record YamlFields(
     requireKnownKeys(List.of(known));
   }
 
-  /** In the order of the file. */
+  /** The keys, in the order of the file. */
   public Set<String> keys() {
     return mapping.keys().keySet();
   }
@@ -69,7 +71,7 @@ public record YamlFields(
   }
 
   /** The value of a key; empty if the key is missing. */
-  public Optional<String> text(String key) {
+  public Optional<String> string(String key) {
     Optional<YamlNode> node = node(key);
     if (node.isPresent() && node.get().text().isEmpty()) {
       throw error(key, "is " + describe(node.get()) + "; expected one value");
@@ -80,10 +82,10 @@ public record YamlFields(
   /**
    * The value of a key, which must match a regular expression.
    *
-   * @param advice what to write instead of a value that does not
+   * @param advice tells the user what to write if the value does not match
    */
   public Optional<String> matching(String key, String regex, String advice) {
-    Optional<String> text = text(key);
+    Optional<String> text = string(key);
     if (text.isPresent() && !text.get().matches(regex)) {
       throw error(key, "is '" + text.get() + "'; " + advice);
     }
@@ -91,7 +93,7 @@ public record YamlFields(
   }
 
   public String required(String key, String example) {
-    return text(key)
+    return string(key)
         .orElseThrow(
             () -> error("'%s' is missing; add it, such as '%1$s: %2$s'".formatted(key, example)));
   }
@@ -100,9 +102,9 @@ public record YamlFields(
     return Boolean.parseBoolean(matching(key, "true|false", "expected true or false").orElse(""));
   }
 
-  /** The value of a key, or its list of values, as texts; empty if the key is missing. */
-  public List<String> texts(String key) {
-    List<String> texts = new ArrayList<>();
+  /** The value of a key, or its list of values, as strings; empty if the key is missing. */
+  public List<String> strings(String key) {
+    List<String> strings = new ArrayList<>();
     for (YamlNode each : elements(key)) {
       if (each.text().isEmpty()) {
         throw new MalformedYamlException(
@@ -110,23 +112,23 @@ public record YamlFields(
             each.line(),
             "'" + key + "' holds " + describe(each) + "; expected one value, or a list of values");
       }
-      texts.add(each.text());
+      strings.add(each.text());
     }
-    if (texts.isEmpty() && has(key)) {
+    if (strings.isEmpty() && has(key)) {
       throw error(key, "is an empty list; remove it, or add a value");
     }
-    return texts;
+    return strings;
   }
 
-  /** Like {@link #matching}, for each of the {@link #texts} of a key. */
+  /** Like {@link #matching}, for each of the {@link #strings} of a key. */
   public List<String> allMatching(String key, String regex, String advice) {
-    List<String> texts = texts(key);
-    for (String text : texts) {
+    List<String> strings = strings(key);
+    for (String text : strings) {
       if (!text.matches(regex)) {
         throw error(key, "has '" + text + "'; " + advice);
       }
     }
-    return texts;
+    return strings;
   }
 
   public Pattern pattern(String key, String text, int flags) {
@@ -138,23 +140,23 @@ public record YamlFields(
   }
 
   /** The mapping under a key, or its list of mappings; empty if the key is missing. */
-  public List<YamlFields> parts(String key) {
-    return elements(key).stream().map(each -> part(key, each)).toList();
+  public List<YamlFields> sections(String key) {
+    return elements(key).stream().map(each -> section(key, each)).toList();
   }
 
-  /** The mapping under a key that is there, or the first of its list. */
-  public YamlFields firstPart(String key) {
-    return parts(key).stream().findFirst().orElseGet(() -> part(key));
+  /** The mapping under a key, or the first mapping of its list. The key must exist. */
+  public YamlFields firstSection(String key) {
+    return sections(key).stream().findFirst().orElseGet(() -> section(key));
   }
 
-  /** The mapping under a key that is there. */
-  public YamlFields part(String key) {
-    return part(key, node(key).orElseThrow());
+  /** The mapping under a key, which must exist. */
+  public YamlFields section(String key) {
+    return section(key, node(key).orElseThrow());
   }
 
-  /** A mapping that stands somewhere below a key. */
-  public YamlFields part(String key, YamlNode node) {
-    return of(file, node, "'" + key + "'", unknown);
+  /** Wraps a mapping that is nested anywhere under a key. */
+  public YamlFields section(String key, YamlNode node) {
+    return of(file, node, "'" + key + "'", unknownKeyMessage);
   }
 
   /** The elements of the list under a key, or its only value; empty if the key is missing. */

@@ -7,10 +7,7 @@ import java.util.Map;
 public sealed interface YamlNode {
   int line();
 
-  /**
-   * A text, number, boolean or empty value, as written; it is null if it is empty without quotation
-   * marks.
-   */
+  /** A string, number, boolean or empty value, as written. An unquoted empty value is null. */
   record Scalar(int line, String text, boolean isNull) implements YamlNode {
     public Scalar(int line, String text) {
       this(line, text, false);
@@ -20,7 +17,9 @@ public sealed interface YamlNode {
   record Sequence(int line, List<YamlNode> elements) implements YamlNode {}
 
   /**
-   * @param keys in the order of the file, each with its own line
+   * A YAML mapping.
+   *
+   * @param keys the entries in the order of the file, each with its line
    */
   record Mapping(int line, Map<String, Entry> keys) implements YamlNode {}
 

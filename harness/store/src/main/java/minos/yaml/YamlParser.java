@@ -19,20 +19,24 @@ public final class YamlParser {
   private static final YAMLFactory FACTORY = new YAMLFactory();
 
   /**
-   * The parser's limit for the characters of any file. Nested aliases multiply, so it must also
-   * hold for the text that they stand for.
+   * The parser's limit on the characters in a file. Nested aliases multiply, so the limit also
+   * applies after aliases are expanded.
    */
   private static final long CHARACTERS_MAX = 3L << 20;
 
   /** What a key or a value needs besides its text, such as a comma and a blank. */
   private static final int SEPARATOR_CHARACTERS = 2;
 
-  /** A place in the parser's message; the last one is that of the mistake itself. */
-  private static final Pattern PLACE = Pattern.compile("(?m)^ in .*?, line (\\d+), column");
+  /**
+   * Matches a position in the parser's error message; the last match is the position of the mistake
+   * itself.
+   */
+  private static final Pattern ERROR_POSITION =
+      Pattern.compile("(?m)^ in .*?, line (\\d+), column");
 
   private final String file;
   private final JsonParser parser;
-  private final boolean hasAliases;
+  private final boolean allowsAliases;
   private final Map<String, AnchoredNode> anchors = new HashMap<>();
 
   /** The size of what was read so far, with each alias replaced by its value. */
@@ -40,30 +44,33 @@ public final class YamlParser {
 
   private record AnchoredNode(YamlNode node, long characters) {}
 
-  private YamlParser(String file, JsonParser parser, boolean hasAliases) {
+  private YamlParser(String file, JsonParser parser, boolean allowsAliases) {
     this.file = file;
     this.parser = parser;
-    this.hasAliases = hasAliases;
+    this.allowsAliases = allowsAliases;
   }
 
   /**
-   * @param file named in errors
-   * @param needs what the file must contain, for the message about an empty one
+   * Parses a document without aliases.
+   *
+   * @param file the file name for error messages
+   * @param emptyFileHint what the file must contain, for the message about an empty file
    */
-  public static YamlNode read(String file, String text, String needs) {
-    return read(file, text, needs, false);
+  public static YamlNode read(String file, String text, String emptyFileHint) {
+    return read(file, text, emptyFileHint, false);
   }
 
-  /** Reads a file of another program: it may contain aliases, and blanks around a value count. */
-  public static YamlNode readWithAliases(String file, String text, String needs) {
-    return read(file, text, needs, true);
+  /** Parses another program's file: aliases are allowed, and spaces around a value are kept. */
+  public static YamlNode readWithAliases(String file, String text, String emptyFileHint) {
+    return read(file, text, emptyFileHint, true);
   }
 
-  private static YamlNode read(String file, String text, String needs, boolean hasAliases) {
+  private static YamlNode read(
+      String file, String text, String emptyFileHint, boolean allowsAliases) {
     try (YAMLParser parser = FACTORY.createParser(text)) {
-      YamlParser yaml = new YamlParser(file, parser, hasAliases);
+      YamlParser yaml = new YamlParser(file, parser, allowsAliases);
       if (parser.nextToken() == null) {
-        throw new MalformedYamlException(file, 1, "the file is empty; " + needs);
+        throw new MalformedYamlException(file, 1, "the file is empty; " + emptyFileHint);
       }
       YamlNode root = yaml.node();
       if (parser.nextToken() != null) {
@@ -79,14 +86,15 @@ public final class YamlParser {
 
   private static MalformedYamlException invalid(
       String file, String text, JsonProcessingException e) {
-    Matcher places = PLACE.matcher(e.getOriginalMessage());
-    int place = 0;
-    while (places.find()) {
-      place = Integer.parseInt(places.group(1));
+    Matcher positions = ERROR_POSITION.matcher(e.getOriginalMessage());
+    int errorLine = 0;
+    while (positions.find()) {
+      errorLine = Integer.parseInt(positions.group(1));
     }
-    if (place > 0 && text.lines().skip(place - 1L).limit(1).anyMatch(it -> it.matches(" *\t.*"))) {
+    if (errorLine > 0
+        && text.lines().skip(errorLine - 1L).limit(1).anyMatch(it -> it.matches(" *\t.*"))) {
       return new MalformedYamlException(
-          file, place, "invalid YAML: this line is indented with a tab; use spaces");
+          file, errorLine, "invalid YAML: this line is indented with a tab; use spaces");
     }
     int line = e.getLocation() == null ? 1 : Math.max(1, e.getLocation().getLineNr());
     String what = e.getOriginalMessage().lines().findFirst().orElse("").strip();
@@ -119,24 +127,24 @@ public final class YamlParser {
 
   private YamlNode scalar(int line) throws IOException {
     if (parser instanceof YAMLParser yaml && yaml.isCurrentAlias()) {
-      return aliased(parser.getText());
+      return resolveAlias(parser.getText());
     }
     characters += parser.getText().length();
-    return new YamlNode.Scalar(line, hasAliases ? parser.getText() : parser.getText().strip());
+    return new YamlNode.Scalar(line, allowsAliases ? parser.getText() : parser.getText().strip());
   }
 
-  private YamlNode aliased(String name) {
-    AnchoredNode same = hasAliases ? anchors.get(name) : null;
-    if (same == null) {
+  private YamlNode resolveAlias(String name) {
+    AnchoredNode anchored = allowsAliases ? anchors.get(name) : null;
+    if (anchored == null) {
       throw malformed("aliases (*" + name + ") are not supported; repeat the value");
     }
-    characters += same.characters();
+    characters += anchored.characters();
     if (characters > CHARACTERS_MAX) {
       throw malformed(
           "aliases (*%s) expand the file to more than %d MiB; use fewer aliases inside anchors"
               .formatted(name, CHARACTERS_MAX >> 20));
     }
-    return same.node();
+    return anchored.node();
   }
 
   private Map<String, YamlNode.Entry> mapping() throws IOException {

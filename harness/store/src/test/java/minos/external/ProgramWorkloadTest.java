@@ -205,7 +205,7 @@ class ProgramWorkloadTest {
     LinearizabilityMonitor monitor =
         LinearizabilityMonitor.ofRun(new Linearizability(talkative("\"impossible\"")));
 
-    WRITE_AND_READ.forEach(op -> assertEquals(Optional.empty(), monitor.take(op)));
+    WRITE_AND_READ.forEach(op -> assertEquals(Optional.empty(), monitor.accept(op)));
 
     assertOutOfStep(monitor.close());
     assertEquals(Optional.empty(), monitor.violation());

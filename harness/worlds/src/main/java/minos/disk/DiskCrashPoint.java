@@ -30,9 +30,11 @@ public enum DiskCrashPoint {
   }
 
   /**
-   * @throws IllegalArgumentException with all valid names
+   * Returns the crash point with this label.
+   *
+   * @throws IllegalArgumentException if there is none; the message lists all valid names
    */
-  static DiskCrashPoint labelled(String label) {
+  static DiskCrashPoint fromLabel(String label) {
     return Arrays.stream(values())
         .filter(point -> point.label().equals(label))
         .findAny()
@@ -46,7 +48,7 @@ public enum DiskCrashPoint {
                         .collect(Collectors.joining(", "))));
   }
 
-  static Optional<DiskCrashPoint> ofForce(FileRole file, boolean before) {
+  static Optional<DiskCrashPoint> ofFsync(FileRole file, boolean before) {
     if (file == FileRole.LOG) {
       return Optional.of(before ? BEFORE_LOG_FORCE : AFTER_LOG_FORCE);
     }

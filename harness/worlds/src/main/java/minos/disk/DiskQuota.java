@@ -12,11 +12,13 @@ final class DiskQuota {
     limit = bytes;
   }
 
-  synchronized void opened(String name, long size) {
+  synchronized void recordOpen(String name, long size) {
     sizes.put(name, size);
   }
 
-  /** Lets a file reach this size, and returns true, unless it would grow beyond the limit. */
+  /**
+   * Records that a file reaches this size; returns false instead if that would exceed the limit.
+   */
   synchronized boolean tryGrow(String name, long end) {
     long growth = end - sizes.getOrDefault(name, 0L);
     if (growth > 0 && sizes.values().stream().mapToLong(Long::longValue).sum() + growth > limit) {
@@ -26,15 +28,15 @@ final class DiskQuota {
     return true;
   }
 
-  synchronized void truncated(String name, long size) {
+  synchronized void recordTruncate(String name, long size) {
     sizes.merge(name, size, Math::min);
   }
 
-  synchronized void deleted(String name) {
+  synchronized void recordDelete(String name) {
     sizes.remove(name);
   }
 
-  synchronized void renamed(String from, String to) {
+  synchronized void recordRename(String from, String to) {
     sizes.put(to, sizes.getOrDefault(from, 0L));
     sizes.remove(from);
   }

@@ -6,42 +6,42 @@ import java.util.SortedSet;
 
 /** Forwards all operations to another disk; subclasses override what they change. */
 public abstract class ForwardingDisk implements Disk {
-  public final Disk below;
+  public final Disk delegate;
 
-  public ForwardingDisk(Disk below) {
-    this.below = below;
+  public ForwardingDisk(Disk delegate) {
+    this.delegate = delegate;
   }
 
   /**
-   * Wraps a file of the other disk, so that subclasses can change its operations.
+   * Wraps a file of the underlying disk, so that subclasses can change its operations.
    *
-   * @param file just opened
+   * @param file the file that was just opened
    */
-  protected abstract File filtered(String name, File file) throws IOException;
+  protected abstract File wrap(String name, File file) throws IOException;
 
   @Override
   public File open(String name) throws IOException {
-    return filtered(name, below.open(name));
+    return wrap(name, delegate.open(name));
   }
 
   @Override
   public SortedSet<String> names() throws IOException {
-    return below.names();
+    return delegate.names();
   }
 
   @Override
   public void delete(String name) throws IOException {
-    below.delete(name);
+    delegate.delete(name);
   }
 
   @Override
   public void rename(String from, String to) throws IOException {
-    below.rename(from, to);
+    delegate.rename(from, to);
   }
 
   @Override
   public void fsyncFolder() throws IOException {
-    below.fsyncFolder();
+    delegate.fsyncFolder();
   }
 
   /** Forwards all operations to another file. */

@@ -18,16 +18,16 @@ import java.util.function.LongConsumer;
  */
 public final class SabotagedDisk extends ForwardingDisk {
   /** The message of a failed fsync on Linux. */
-  private static final String BROKEN = "Input/output error";
+  private static final String IO_ERROR_MESSAGE = "Input/output error";
 
   private final DiskQuota quota = new DiskQuota();
   private final String kind;
   private final Function<String, FileRole> roles;
   private final Consumer<DiskCrashPoint> crash;
-  private final LongConsumer wait;
+  private final LongConsumer sleeper;
 
   private volatile Optional<DiskCrashPoint> armed = Optional.empty();
-  private volatile long slowNanos;
+  private volatile long fsyncDelayNanos;
   private volatile boolean full;
   private final AtomicLong slowed = new AtomicLong();
   private final AtomicLong failed = new AtomicLong();
@@ -50,22 +50,24 @@ public final class SabotagedDisk extends ForwardingDisk {
       String disk, String armed, long slowMillis, boolean full, long slowed, long failed) {}
 
   /**
-   * @param kind for the report
-   * @param roles of the files, by their names
+   * Wraps a disk, initially without faults.
+   *
+   * @param kind the kind of disk, for the report
+   * @param roles maps a file name to its role
    * @param crash ends the server; must not return normally
-   * @param wait sleeps for so many nanoseconds
+   * @param sleeper sleeps for the given number of nanoseconds
    */
   public SabotagedDisk(
-      Disk below,
+      Disk delegate,
       String kind,
       Function<String, FileRole> roles,
       Consumer<DiskCrashPoint> crash,
-      LongConsumer wait) {
-    super(below);
+      LongConsumer sleeper) {
+    super(delegate);
     this.kind = kind;
     this.roles = roles;
     this.crash = crash;
-    this.wait = wait;
+    this.sleeper = sleeper;
   }
 
   /**
@@ -76,27 +78,27 @@ public final class SabotagedDisk extends ForwardingDisk {
    * @return the active faults
    * @throws IllegalArgumentException with one line if there is no such command
    */
-  public Report obey(String order) {
-    String[] words = order.strip().toLowerCase(Locale.ROOT).split("\\s+", -1);
+  public Report execute(String command) {
+    String[] words = command.strip().toLowerCase(Locale.ROOT).split("\\s+", -1);
     String argument = words.length == 2 ? words[1] : "";
     switch (words[0]) {
-      case "crash" -> armed = Optional.of(DiskCrashPoint.labelled(argument));
-      case "slow" -> slowNanos = millis(argument).toNanos();
-      case "full" -> limit(true);
+      case "crash" -> armed = Optional.of(DiskCrashPoint.fromLabel(argument));
+      case "slow" -> fsyncDelayNanos = millis(argument).toNanos();
+      case "full" -> setFull(true);
       case "fail" -> fsyncsBeforeFailure.set(requestedFsyncs.size());
-      case "none" -> obeyNothing();
+      case "none" -> clearFaults();
       case "report" -> {}
       default ->
           throw new IllegalArgumentException(
               "unknown command '"
-                  + order.strip()
+                  + command.strip()
                   + "'; known: crash POINT, slow MILLIS, full, fail, none, report");
     }
     return report();
   }
 
-  long slowNanos() {
-    return slowNanos;
+  long fsyncDelayNanos() {
+    return fsyncDelayNanos;
   }
 
   /** Whether the next fsync will fail. */
@@ -117,24 +119,24 @@ public final class SabotagedDisk extends ForwardingDisk {
     return Duration.ofMillis(Long.parseLong(text));
   }
 
-  private void obeyNothing() {
+  private void clearFaults() {
     requestedFsyncs.clear();
     armed = Optional.empty();
-    slowNanos = 0;
-    limit(false);
+    fsyncDelayNanos = 0;
+    setFull(false);
     fsyncsBeforeFailure.set(-1);
   }
 
-  private void limit(boolean none) {
-    full = none;
-    quota.limitTo(none ? 0 : Long.MAX_VALUE);
+  private void setFull(boolean isFull) {
+    full = isFull;
+    quota.limitTo(isFull ? 0 : Long.MAX_VALUE);
   }
 
   private Report report() {
     return new Report(
         kind,
         armed.map(DiskCrashPoint::label).orElse(""),
-        Duration.ofNanos(slowNanos).toMillis(),
+        Duration.ofNanos(fsyncDelayNanos).toMillis(),
         full,
         slowed.get(),
         failed.get());
@@ -145,16 +147,16 @@ public final class SabotagedDisk extends ForwardingDisk {
    * before the fsync takes effect now.
    */
   void beginFsync(String name) {
-    reach(DiskCrashPoint.ofForce(roles.apply(name), true));
+    crashIfArmed(DiskCrashPoint.ofFsync(roles.apply(name), true));
     requestedFsyncs.add(name);
   }
 
-  private IOException failure(String reason) {
+  private IOException recordFailure(String reason) {
     failed.incrementAndGet();
     return new IOException(reason);
   }
 
-  private void reach(Optional<DiskCrashPoint> point) {
+  private void crashIfArmed(Optional<DiskCrashPoint> point) {
     if (point.isPresent() && point.equals(armed)) {
       armed = Optional.empty();
       crash.accept(point.get());
@@ -162,23 +164,23 @@ public final class SabotagedDisk extends ForwardingDisk {
   }
 
   @Override
-  protected File filtered(String name, File file) throws IOException {
-    quota.opened(name, file.size());
+  protected File wrap(String name, File file) throws IOException {
+    quota.recordOpen(name, file.size());
     return new SabotagedFile(name, file);
   }
 
   @Override
   public void delete(String name) throws IOException {
     super.delete(name);
-    quota.deleted(name);
+    quota.recordDelete(name);
   }
 
   @Override
   public void rename(String from, String to) throws IOException {
-    reach(DiskCrashPoint.ofRename(roles.apply(to), true));
+    crashIfArmed(DiskCrashPoint.ofRename(roles.apply(to), true));
     super.rename(from, to);
-    quota.renamed(from, to);
-    reach(DiskCrashPoint.ofRename(roles.apply(to), false));
+    quota.recordRename(from, to);
+    crashIfArmed(DiskCrashPoint.ofRename(roles.apply(to), false));
   }
 
   private final class SabotagedFile extends ForwardingFile {
@@ -192,33 +194,33 @@ public final class SabotagedDisk extends ForwardingDisk {
     @Override
     public void write(long position, ByteBuffer bytes) throws IOException {
       if (!quota.tryGrow(name, position + bytes.remaining())) {
-        throw failure("No space left on device");
+        throw recordFailure("No space left on device");
       }
       super.write(position, bytes);
-      reach(DiskCrashPoint.ofWrite(roles.apply(name)));
+      crashIfArmed(DiskCrashPoint.ofWrite(roles.apply(name)));
     }
 
     @Override
     public void truncate(long size) throws IOException {
       super.truncate(size);
-      quota.truncated(name, size);
+      quota.recordTruncate(name, size);
     }
 
     @Override
     public void fsync() throws IOException {
-      long more = slowNanos;
-      if (more > 0) {
+      long delayNanos = fsyncDelayNanos;
+      if (delayNanos > 0) {
         slowed.incrementAndGet();
-        wait.accept(more);
+        sleeper.accept(delayNanos);
       }
       if (!requestedFsyncs.remove(name)) {
-        reach(DiskCrashPoint.ofForce(roles.apply(name), true));
+        crashIfArmed(DiskCrashPoint.ofFsync(roles.apply(name), true));
       }
       if (fsyncsBeforeFailure.getAndDecrement() == 0) {
-        throw failure(BROKEN);
+        throw recordFailure(IO_ERROR_MESSAGE);
       }
       super.fsync();
-      reach(DiskCrashPoint.ofForce(roles.apply(name), false));
+      crashIfArmed(DiskCrashPoint.ofFsync(roles.apply(name), false));
     }
   }
 }

@@ -17,8 +17,8 @@ import java.util.random.RandomGenerator;
 public final class SimulatedDisk extends ForwardingDisk {
   private final VolatileDisk cache;
   private final SabotagedDisk disk;
-  private Optional<Work> asked = Optional.empty();
-  private boolean slow;
+  private Optional<Work> pendingFsync = Optional.empty();
+  private boolean defersFsyncs;
 
   /** An operation on the disk, such as an fsync. */
   public interface Work {
@@ -26,8 +26,10 @@ public final class SimulatedDisk extends ForwardingDisk {
   }
 
   /**
-   * @param roles of the files, by their names
-   * @param crash ends the process by throwing something that is no IOException
+   * Creates an empty disk.
+   *
+   * @param roles maps a file name to its role
+   * @param crash ends the process by throwing something other than an IOException
    */
   public SimulatedDisk(Function<String, FileRole> roles, Consumer<DiskCrashPoint> crash) {
     this(new VolatileDisk(new MemoryDisk()), roles, crash);
@@ -45,23 +47,23 @@ public final class SimulatedDisk extends ForwardingDisk {
   }
 
   /**
-   * Prepares the disk for a new process: fsyncs take no time until it runs, and earlier commands
-   * have no effect.
+   * Prepares the disk for a new process: clears all faults, and makes fsyncs take no time while the
+   * process starts.
    */
   public void beginInstantFsyncs() {
-    slow = false;
-    asked = Optional.empty();
-    SabotagedDisk.Report ignored = disk.obey("none");
+    defersFsyncs = false;
+    pendingFsync = Optional.empty();
+    SabotagedDisk.Report ignored = disk.execute("none");
   }
 
-  /** See {@link SabotagedDisk#obey}. */
-  public SabotagedDisk.Report obey(String order) {
-    return disk.obey(order);
+  /** See {@link SabotagedDisk#execute}. */
+  public SabotagedDisk.Report execute(String command) {
+    return disk.execute(command);
   }
 
   /** The additional time that a fault adds to each fsync. */
-  public long slowNanos() {
-    return disk.slowNanos();
+  public long fsyncDelayNanos() {
+    return disk.fsyncDelayNanos();
   }
 
   /** The files as the operating system sees them, so that faults can corrupt them. */
@@ -70,15 +72,15 @@ public final class SimulatedDisk extends ForwardingDisk {
   }
 
   public void beginSlowFsyncs() {
-    slow = true;
+    defersFsyncs = true;
   }
 
   /** Runs an operation whose fsyncs take effect at once, since their time has already passed. */
   public void withInstantFsyncs(Work work) throws IOException {
-    boolean before = slow;
-    slow = false;
+    boolean before = defersFsyncs;
+    defersFsyncs = false;
     work.run();
-    slow = before;
+    defersFsyncs = before;
   }
 
   /** Limits the total size of all files. */
@@ -87,9 +89,9 @@ public final class SimulatedDisk extends ForwardingDisk {
   }
 
   public void finishFsyncs() throws IOException {
-    if (asked.isPresent()) {
-      asked.get().run();
-      asked = Optional.empty();
+    if (pendingFsync.isPresent()) {
+      pendingFsync.get().run();
+      pendingFsync = Optional.empty();
     }
   }
 
@@ -102,22 +104,22 @@ public final class SimulatedDisk extends ForwardingDisk {
     }
   }
 
-  private void ask(Work force) throws IOException {
+  private void requestFsync(Work fsync) throws IOException {
     finishFsyncs(); // fsyncs take effect in the order of the calls
-    if (slow) {
-      asked = Optional.of(force);
+    if (defersFsyncs) {
+      pendingFsync = Optional.of(fsync);
     } else {
-      force.run();
+      fsync.run();
     }
   }
 
   @Override
   public void fsyncFolder() throws IOException {
-    ask(super::fsyncFolder);
+    requestFsync(super::fsyncFolder);
   }
 
   @Override
-  protected File filtered(String name, File file) {
+  protected File wrap(String name, File file) {
     return new SlowFile(name, file);
   }
 
@@ -132,14 +134,14 @@ public final class SimulatedDisk extends ForwardingDisk {
     @Override
     public void fsync() throws IOException {
       finishFsyncs(); // earlier fsyncs have taken effect by now
-      if (slow) {
+      if (defersFsyncs) {
         disk.beginFsync(name);
       }
       if (disk.failsNextFsync()) {
-        cache.loseUnforced(name);
+        cache.loseUnsynced(name);
         super.fsync();
       } else {
-        ask(super::fsync);
+        requestFsync(super::fsync);
       }
     }
   }

@@ -21,41 +21,43 @@ public final class VolatileDisk implements Disk {
   /** The size of a sector, which a drive writes completely or not at all. */
   public static final int SECTOR_BYTES = 512;
 
-  private final Disk below;
-  private final Map<String, VolatileFile> open = new TreeMap<>();
-  private final List<VolatileFile> ever = new ArrayList<>();
+  private final Disk backingDisk;
+  private final Map<String, VolatileFile> openFiles = new TreeMap<>();
+  private final List<VolatileFile> filesInOpenOrder = new ArrayList<>();
 
   /**
    * Created, renamed and removed files that are not durable yet, in order, as in a file system's
    * journal.
    */
-  private final List<NameChange> unforced = new ArrayList<>();
+  private final List<NameChange> unsyncedNameChanges = new ArrayList<>();
 
   /** Chooses the sectors that are written before an fsync; empty if none are. */
-  private final Optional<SplittableRandom> tearing;
+  private final Optional<SplittableRandom> tearRandom;
 
   /**
-   * @param below holds the fsynced data; a {@link MemoryDisk} in the simulation
+   * Creates a disk that writes nothing before an fsync.
+   *
+   * @param backingDisk holds the fsynced data; a {@link MemoryDisk} in the simulation
    */
-  public VolatileDisk(Disk below) {
-    this(below, Optional.empty());
+  public VolatileDisk(Disk backingDisk) {
+    this(backingDisk, Optional.empty());
   }
 
-  private VolatileDisk(Disk below, Optional<SplittableRandom> tearing) {
-    this.below = below;
-    this.tearing = tearing;
+  private VolatileDisk(Disk backingDisk, Optional<SplittableRandom> tearRandom) {
+    this.backingDisk = backingDisk;
+    this.tearRandom = tearRandom;
   }
 
   /**
    * Creates a disk that writes random sectors before an fsync, so that killing the process leaves
    * partly written data.
    */
-  public static VolatileDisk tearing(Disk below, SplittableRandom random) {
-    return new VolatileDisk(below, Optional.of(random));
+  public static VolatileDisk withTornWrites(Disk backingDisk, SplittableRandom random) {
+    return new VolatileDisk(backingDisk, Optional.of(random));
   }
 
   private sealed interface NameChange {
-    record Made(String name, VolatileFile file) implements NameChange {}
+    record Created(String name, VolatileFile file) implements NameChange {}
 
     record Removed(String name) implements NameChange {}
 
@@ -64,31 +66,31 @@ public final class VolatileDisk implements Disk {
 
   @Override
   public synchronized File open(String name) throws IOException {
-    return cached(name);
+    return openCached(name);
   }
 
-  private VolatileFile cached(String name) throws IOException {
-    VolatileFile known = open.get(name);
+  private VolatileFile openCached(String name) throws IOException {
+    VolatileFile known = openFiles.get(name);
     if (known != null) {
       return known;
     }
-    VolatileFile file = new VolatileFile(tearing.map(SplittableRandom::split));
+    VolatileFile file = new VolatileFile(tearRandom.map(SplittableRandom::split));
     if (names().contains(name)) {
-      file.standOn(below.open(name));
+      file.attachBackingFile(backingDisk.open(name));
     } else {
-      unforced.add(new NameChange.Made(name, file));
+      unsyncedNameChanges.add(new NameChange.Created(name, file));
     }
-    open.put(name, file);
-    ever.add(file);
+    openFiles.put(name, file);
+    filesInOpenOrder.add(file);
     return file;
   }
 
   @Override
   public synchronized SortedSet<String> names() throws IOException {
-    SortedSet<String> names = new TreeSet<>(below.names());
-    for (NameChange change : unforced) {
+    SortedSet<String> names = new TreeSet<>(backingDisk.names());
+    for (NameChange change : unsyncedNameChanges) {
       switch (change) {
-        case NameChange.Made(String name, VolatileFile ignored) -> names.add(name);
+        case NameChange.Created(String name, VolatileFile ignored) -> names.add(name);
         case NameChange.Removed(String name) -> names.remove(name);
         case NameChange.Renamed(String from, String to) -> {
           names.remove(from);
@@ -102,15 +104,15 @@ public final class VolatileDisk implements Disk {
   @Override
   public synchronized void delete(String name) throws IOException {
     if (names().contains(name)) {
-      forget(name);
-      unforced.add(new NameChange.Removed(name));
+      discardFile(name);
+      unsyncedNameChanges.add(new NameChange.Removed(name));
     }
   }
 
-  private void forget(String name) throws IOException {
-    VolatileFile file = open.remove(name);
+  private void discardFile(String name) throws IOException {
+    VolatileFile file = openFiles.remove(name);
     if (file != null) {
-      ever.remove(file);
+      filesInOpenOrder.remove(file);
       file.abandon();
     }
   }
@@ -120,49 +122,53 @@ public final class VolatileDisk implements Disk {
     if (!names().contains(from)) {
       throw new NoSuchFileException(from);
     }
-    VolatileFile file = cached(from); // before its name changes on the disk below
-    forget(to);
-    open.remove(from);
-    open.put(to, file);
-    unforced.add(new NameChange.Renamed(from, to));
+    VolatileFile file =
+        openCached(from); // Open the file before its name changes on the backing disk.
+    discardFile(to);
+    openFiles.remove(from);
+    openFiles.put(to, file);
+    unsyncedNameChanges.add(new NameChange.Renamed(from, to));
   }
 
   @Override
   public synchronized void fsyncFolder() throws IOException {
-    applyNames(unforced.size());
+    syncNameChanges(unsyncedNameChanges.size());
   }
 
-  private void applyNames(int count) throws IOException {
-    for (NameChange change : unforced.subList(0, count)) {
+  private void syncNameChanges(int count) throws IOException {
+    for (NameChange change : unsyncedNameChanges.subList(0, count)) {
       switch (change) {
-        case NameChange.Made(String name, VolatileFile file) -> file.standOn(below.open(name));
-        case NameChange.Removed(String name) -> below.delete(name);
-        case NameChange.Renamed(String from, String to) -> below.rename(from, to);
+        case NameChange.Created(String name, VolatileFile file) ->
+            file.attachBackingFile(backingDisk.open(name));
+        case NameChange.Removed(String name) -> backingDisk.delete(name);
+        case NameChange.Renamed(String from, String to) -> backingDisk.rename(from, to);
       }
     }
-    unforced.subList(0, count).clear();
-    below.fsyncFolder();
+    unsyncedNameChanges.subList(0, count).clear();
+    backingDisk.fsyncFolder();
   }
 
   /**
    * Discards the writes to a file since its last successful fsync, because the current one fails.
    */
-  public synchronized void loseUnforced(String name) throws IOException {
-    cached(name).loseUnforced();
+  public synchronized void loseUnsynced(String name) throws IOException {
+    openCached(name).loseUnsynced();
   }
 
   /**
-   * Simulates a power failure. Of the writes without an fsync, the disk keeps nothing (half of the
-   * time), the oldest, the oldest and a part of the next, or random sectors, as {@code random}
-   * decides; of the created, renamed and removed files, the oldest. Files must be opened again.
+   * Simulates a power failure. For each file, {@code random} decides which unsynced writes survive:
+   * none (half of the time), the oldest, the oldest and a part of the next, or random sectors. A
+   * random prefix of the unsynced file creations, renames and removals survives. Files must be
+   * opened again.
    */
   public synchronized void crash(RandomGenerator random) throws IOException {
-    applyNames(unforced.isEmpty() ? 0 : random.nextInt(unforced.size() + 1));
-    unforced.clear();
-    for (VolatileFile file : ever) {
+    syncNameChanges(
+        unsyncedNameChanges.isEmpty() ? 0 : random.nextInt(unsyncedNameChanges.size() + 1));
+    unsyncedNameChanges.clear();
+    for (VolatileFile file : filesInOpenOrder) {
       file.crash(random);
     }
-    ever.clear();
-    open.clear();
+    filesInOpenOrder.clear();
+    openFiles.clear();
   }
 }

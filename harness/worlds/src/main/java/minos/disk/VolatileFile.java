@@ -13,38 +13,43 @@ import java.util.random.RandomGenerator;
 /** A file of a {@link VolatileDisk}: keeps writes in memory until an fsync. */
 final class VolatileFile implements Disk.File {
   /** The file that holds the fsynced data; empty until the file's name is durable. */
-  private Optional<Disk.File> below = Optional.empty();
+  private Optional<Disk.File> backingFile = Optional.empty();
 
-  private final List<Change> unforced = new ArrayList<>();
+  private final List<Change> unsynced = new ArrayList<>();
 
-  /** How many changes become durable together with the name. */
-  private int awaitingName;
+  /**
+   * How many changes were fsynced before the file's name was durable; they become durable together
+   * with the name.
+   */
+  private int changesAwaitingName;
 
-  private final Optional<SplittableRandom> tearing;
+  private final Optional<SplittableRandom> tearRandom;
   private long size;
-  private boolean dead;
+  private boolean isUnusable;
   private boolean removed;
 
   /**
-   * @param tearing chooses sectors that are written before an fsync, if any are
+   * Creates a file without a backing file.
+   *
+   * @param tearRandom chooses the sectors that are written before an fsync; empty if none are
    */
-  VolatileFile(Optional<SplittableRandom> tearing) {
-    this.tearing = tearing;
+  VolatileFile(Optional<SplittableRandom> tearRandom) {
+    this.tearRandom = tearRandom;
   }
 
   /**
    * A change that is not fsynced yet.
    *
-   * @param bytes to write at {@code position}; if none, the file is truncated there
+   * @param bytes the data to write at {@code position}; if empty, the file is truncated there
    */
   @SuppressWarnings("ArrayRecordComponent") // never compared
   private record Change(long position, byte[] bytes) {
-    boolean isCut() {
+    boolean isTruncation() {
       return bytes.length == 0;
     }
 
     void applyTo(Disk.File file) throws IOException {
-      if (isCut()) {
+      if (isTruncation()) {
         file.truncate(position);
       } else {
         file.write(position, bytes);
@@ -57,8 +62,8 @@ final class VolatileFile implements Disk.File {
       int from = 0;
       while (from < bytes.length) {
         int sector = VolatileDisk.SECTOR_BYTES;
-        long border = (position + from) / sector * sector + sector;
-        int to = (int) Math.min(bytes.length, border - position);
+        long sectorEnd = (position + from) / sector * sector + sector;
+        int to = (int) Math.min(bytes.length, sectorEnd - position);
         pieces.add(new Change(position + from, Arrays.copyOfRange(bytes, from, to)));
         from = to;
       }
@@ -70,60 +75,60 @@ final class VolatileFile implements Disk.File {
    * Called when the name of the file has become durable; fsynced data goes to this file from now
    * on.
    */
-  void standOn(Disk.File file) throws IOException {
-    below = Optional.of(file);
-    if (unforced.isEmpty()) {
+  void attachBackingFile(Disk.File file) throws IOException {
+    backingFile = Optional.of(file);
+    if (unsynced.isEmpty()) {
       size = file.size();
     }
-    if (awaitingName > 0) {
-      forceFirst(file, awaitingName);
-      awaitingName = 0;
+    if (changesAwaitingName > 0) {
+      syncOldest(file, changesAwaitingName);
+      changesAwaitingName = 0;
     }
   }
 
   /** Closes the file and discards its cached writes, because it was removed. */
   void abandon() throws IOException {
-    dead = true;
+    isUnusable = true;
     removed = true;
-    if (below.isPresent()) {
-      below.get().close();
+    if (backingFile.isPresent()) {
+      backingFile.get().close();
     }
   }
 
-  private void forceFirst(Disk.File file, int count) throws IOException {
-    if (tearing.isPresent()) {
+  private void syncOldest(Disk.File file, int count) throws IOException {
+    if (tearRandom.isPresent()) {
       file.fsync(); // a kill during this call leaves a torn write
     }
-    for (Change change : unforced.subList(0, count)) {
+    for (Change change : unsynced.subList(0, count)) {
       change.applyTo(file);
     }
-    unforced.subList(0, count).clear();
+    unsynced.subList(0, count).clear();
     file.fsync();
   }
 
   @Override
   public long size() throws IOException {
-    alive();
+    requireUsable();
     return size;
   }
 
   @Override
   public byte[] read(long position, int length) throws IOException {
-    alive();
+    requireUsable();
     if (position < 0 || position + length > size) {
       throw new EOFException("no " + length + " bytes at offset " + position);
     }
     byte[] result = new byte[length];
-    if (below.isPresent()) {
-      int stored = Math.clamp(below.get().size() - position, 0, length);
+    if (backingFile.isPresent()) {
+      int stored = Math.clamp(backingFile.get().size() - position, 0, length);
       if (stored > 0) {
-        System.arraycopy(below.get().read(position, stored), 0, result, 0, stored);
+        System.arraycopy(backingFile.get().read(position, stored), 0, result, 0, stored);
       }
     }
-    for (Change change : unforced) {
+    for (Change change : unsynced) {
       long from = Math.max(position, change.position);
       long to = Math.min(position + length, change.position + change.bytes.length);
-      if (change.isCut() && from < position + length) {
+      if (change.isTruncation() && from < position + length) {
         Arrays.fill(result, (int) (from - position), length, (byte) 0);
       } else if (from < to) {
         int source = (int) (from - change.position);
@@ -135,14 +140,14 @@ final class VolatileFile implements Disk.File {
 
   @Override
   public void write(long position, ByteBuffer bytes) throws IOException {
-    alive();
+    requireUsable();
     if (bytes.hasRemaining()) {
       byte[] copy = new byte[bytes.remaining()];
       bytes.get(copy);
       Change change = new Change(position, copy);
-      unforced.add(change);
-      if (tearing.isPresent() && below.isPresent()) {
-        tear(below.get(), change, tearing.get());
+      unsynced.add(change);
+      if (tearRandom.isPresent() && backingFile.isPresent()) {
+        tear(backingFile.get(), change, tearRandom.get());
       }
       size = Math.max(size, position + copy.length);
     }
@@ -150,9 +155,9 @@ final class VolatileFile implements Disk.File {
 
   @Override
   public void truncate(long newSize) throws IOException {
-    alive();
+    requireUsable();
     if (newSize < size) {
-      unforced.add(new Change(newSize, new byte[0]));
+      unsynced.add(new Change(newSize, new byte[0]));
       size = newSize;
     }
   }
@@ -162,21 +167,21 @@ final class VolatileFile implements Disk.File {
     if (removed) {
       return; // another thread has removed the file meanwhile
     }
-    alive();
-    if (below.isEmpty()) {
-      awaitingName = unforced.size();
+    requireUsable();
+    if (backingFile.isEmpty()) {
+      changesAwaitingName = unsynced.size();
       return;
     }
-    dead = true; // stays true if a write or the fsync below fails
-    forceFirst(below.get(), unforced.size());
-    dead = false;
+    isUnusable = true; // stays true if a write or the fsync below fails
+    syncOldest(backingFile.get(), unsynced.size());
+    isUnusable = false;
   }
 
   /** Restores the content as of the last fsync. */
-  void loseUnforced() throws IOException {
-    if (below.isPresent()) {
-      unforced.clear();
-      size = below.get().size();
+  void loseUnsynced() throws IOException {
+    if (backingFile.isPresent()) {
+      unsynced.clear();
+      size = backingFile.get().size();
     }
   }
 
@@ -187,34 +192,34 @@ final class VolatileFile implements Disk.File {
 
   /** See {@link VolatileDisk#crash}. */
   void crash(RandomGenerator random) throws IOException {
-    dead = true;
-    if (below.isPresent()) {
-      tearAll(below.get(), random);
-      below.get().fsync();
-      below.get().close();
+    isUnusable = true;
+    if (backingFile.isPresent()) {
+      applySurvivingChanges(backingFile.get(), random);
+      backingFile.get().fsync();
+      backingFile.get().close();
     }
   }
 
-  private void tearAll(Disk.File file, RandomGenerator random) throws IOException {
+  private void applySurvivingChanges(Disk.File file, RandomGenerator random) throws IOException {
     if (random.nextBoolean()) {
-      unforced.clear(); // none of it was on the disk
+      unsynced.clear(); // none of the unsynced changes reached the disk
     }
-    boolean anySectors = random.nextInt(3) == 0;
-    int whole = random.nextInt(unforced.size() + 1);
-    for (int i = 0; i < unforced.size(); i++) {
-      Change change = unforced.get(i);
-      if (i < whole && !anySectors) {
+    boolean keepsRandomSectors = random.nextInt(3) == 0;
+    int intactChanges = random.nextInt(unsynced.size() + 1);
+    for (int i = 0; i < unsynced.size(); i++) {
+      Change change = unsynced.get(i);
+      if (i < intactChanges && !keepsRandomSectors) {
         change.applyTo(file);
-      } else if (anySectors || i == whole) {
+      } else if (keepsRandomSectors || i == intactChanges) {
         tear(file, change, random);
       }
     }
-    unforced.clear();
+    unsynced.clear();
   }
 
   private static void tear(Disk.File file, Change change, RandomGenerator random)
       throws IOException {
-    if (change.isCut()) {
+    if (change.isTruncation()) {
       if (random.nextBoolean()) {
         change.applyTo(file);
       }
@@ -227,8 +232,8 @@ final class VolatileFile implements Disk.File {
     }
   }
 
-  private void alive() throws IOException {
-    if (dead) {
+  private void requireUsable() throws IOException {
+    if (isUnusable) {
       throw new IOException("the file is unusable after a power failure or a failed fsync");
     }
   }

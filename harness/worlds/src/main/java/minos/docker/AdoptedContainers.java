@@ -33,42 +33,49 @@ import minos.time.Time;
 
 /**
  * Running containers that somebody else has created, as the nodes {@code n1, n2, ...} of a cluster.
- * They remain, without faults, when it is closed.
+ * Closing the cluster heals their faults and leaves them running.
  */
 public final class AdoptedContainers extends HostServers<HostNode> {
   private static final MinosLog LOG = MinosLog.of(AdoptedContainers.class);
 
   private final Engine engine;
-  private final ContainerReachability reach;
+  private final ContainerReachability reachability;
   private final Map<String, String> ids;
-  private final List<String> tools;
+  private final List<String> toolContainers;
 
-  /** The owner does not know the containers with the tools, and may have no reaper. */
-  private final Thread onExit = new Thread(this::removeTools, "minos-docker-exit");
+  /**
+   * Removes the tool containers at exit, since the owner does not know about them and may have no
+   * reaper.
+   */
+  private final Thread shutdownHook = new Thread(this::removeTools, "minos-docker-exit");
 
   private final AtomicBoolean closed = new AtomicBoolean();
 
   private AdoptedContainers(
-      Engine engine, List<HostNode> nodes, Map<String, String> ids, List<String> tools, Time time)
+      Engine engine,
+      List<HostNode> nodes,
+      Map<String, String> ids,
+      List<String> toolContainers,
+      Time time)
       throws ClusterFailed {
     super(nodes, time);
     this.engine = engine;
-    this.reach = ContainerReachability.of(engine);
+    this.reachability = ContainerReachability.of(engine);
     this.ids = ids;
-    this.tools = tools;
+    this.toolContainers = toolContainers;
   }
 
   /**
    * Prepares containers for faults.
    *
-   * @param containers their ids, in the order of the nodes
-   * @param ownersLabels by which their owner removes what is left if this process is killed
+   * @param containers the container ids, in the order of the nodes
+   * @param ownersLabels the labels by which the owner removes leftovers if this process is killed
    */
   public static AdoptedContainers adopt(
       List<String> containers, Map<String, String> ownersLabels, Setup setup, Time time)
       throws ClusterFailed {
     Engine engine = Engine.connect();
-    List<String> tools = new ArrayList<>();
+    List<String> toolContainers = new ArrayList<>();
     try {
       LeftoverRemover.remove(engine);
       ToolsImage.ensure(
@@ -85,18 +92,18 @@ public final class AdoptedContainers extends HostServers<HostNode> {
       for (String id : containers) {
         String name = setup.nodes().get(nodes.size());
         ids.put(name, id);
-        tools.add(AdoptedContainer.createTools(engine, id, labels));
+        toolContainers.add(AdoptedContainer.createTools(engine, id, labels));
         AdoptedContainer container =
-            new AdoptedContainer(engine, name, id, tools.getLast(), addresses);
+            new AdoptedContainer(engine, name, id, toolContainers.getLast(), addresses);
 
         nodes.add(new HostNode(container.host(), container));
       }
-      AdoptedContainers servers = new AdoptedContainers(engine, nodes, ids, tools, time);
+      AdoptedContainers servers = new AdoptedContainers(engine, nodes, ids, toolContainers, time);
       servers.start(setup.nodes(), setup.progress());
-      Runtime.getRuntime().addShutdownHook(servers.onExit);
+      Runtime.getRuntime().addShutdownHook(servers.shutdownHook);
       return servers;
     } catch (ClusterFailed | RuntimeException e) {
-      tools.forEach(new DockerObjectRemover(engine)::container);
+      toolContainers.forEach(new DockerObjectRemover(engine)::removeContainer);
       engine.close();
       throw e instanceof ClusterFailed failed
           ? failed
@@ -106,17 +113,17 @@ public final class AdoptedContainers extends HostServers<HostNode> {
 
   /** The host at which clients on this machine reach a node. */
   public String hostName(String node) {
-    return reach.isDirect() ? node(node).host().address() : reach.host();
+    return reachability.isDirect() ? node(node).host().address() : reachability.host();
   }
 
   /**
-   * The port at which clients on this machine reach a port of a node now: a published one changes
-   * with each restart.
+   * The port at which clients on this machine currently reach a node's port; a published port
+   * changes with each restart.
    *
-   * @throws IllegalStateException if it has to be published but is not
+   * @throws IllegalStateException if the port has to be published but is not
    */
   public int port(String node, int port) {
-    if (reach.isDirect()) {
+    if (reachability.isDirect()) {
       return port;
     }
     Ports.Binding[] published =
@@ -138,16 +145,16 @@ public final class AdoptedContainers extends HostServers<HostNode> {
 
   @Override
   public Map<String, String> description() {
-    Map<String, String> words =
+    Map<String, String> properties =
         new TreeMap<>(Map.of("engine", engine.version(), "kernel", engine.kernel()));
     for (HostNode node : nodes) {
-      words.put("address-" + node.name(), node.host().address());
-      words.put(
+      properties.put("address-" + node.name(), node.host().address());
+      properties.put(
           "image-" + node.name(),
           String.valueOf(
               engine.client().inspectContainerCmd(id(node.name())).exec().getConfig().getImage()));
     }
-    return words;
+    return properties;
   }
 
   @Override
@@ -170,7 +177,7 @@ public final class AdoptedContainers extends HostServers<HostNode> {
       removeTools();
       engine.close();
       try {
-        Runtime.getRuntime().removeShutdownHook(onExit);
+        Runtime.getRuntime().removeShutdownHook(shutdownHook);
       } catch (IllegalStateException e) {
         // The JVM is ending; the hook finds nothing left.
       }
@@ -178,7 +185,8 @@ public final class AdoptedContainers extends HostServers<HostNode> {
   }
 
   private void removeTools() {
-    ParallelTasks.each(tools, RuntimeException.class, new DockerObjectRemover(engine)::container);
+    ParallelTasks.map(
+        toolContainers, RuntimeException.class, new DockerObjectRemover(engine)::removeContainer);
   }
 
   private static void heal(HostNode node) {

@@ -46,13 +46,13 @@ public final class ContainerCluster extends ServerCluster {
    */
   public static Optional<String> unavailable(String image) {
     try (Engine engine = Engine.find()) {
-      Optional<String> unmet = EngineRequirements.unmet(engine);
+      Optional<String> unmet = EngineRequirements.whyUnusable(engine);
       if (unmet.isPresent()) {
         return unmet;
       }
       if (Images.id(engine, Images.BASE).isPresent() || Images.id(engine, image).isPresent()) {
         ContainerReachability ignored =
-            ContainerReachability.of(engine); // fails if there is no way
+            ContainerReachability.of(engine); // throws if the containers cannot be reached
         return Optional.empty();
       }
       return ImagePuller.obstacle(engine, Images.BASE)
@@ -68,40 +68,40 @@ public final class ContainerCluster extends ServerCluster {
   }
 
   /** See {@link minos.cluster.SystemUnderTest#removeLeftovers}. */
-  public static List<String> removeLeftovers(List<BrokenOff> broken) throws ClusterFailed {
+  public static List<String> removeLeftovers(List<BrokenOff> abandonedRuns) throws ClusterFailed {
     try (Engine engine = Engine.connect()) {
-      List<String> done = new ArrayList<>();
-      LeftoverRemover.byRun(LeftoverRemover.remove(engine))
-          .forEach(run -> done.add("removed leftovers of a killed run: " + run));
-      for (BrokenOff run : broken) {
-        done.addAll(KeptClusterHealer.heal(engine, run));
+      List<String> messages = new ArrayList<>();
+      LeftoverRemover.summarizeByRun(LeftoverRemover.remove(engine))
+          .forEach(run -> messages.add("removed leftovers of a killed run: " + run));
+      for (BrokenOff run : abandonedRuns) {
+        messages.addAll(KeptClusterHealer.heal(engine, run));
       }
-      return done;
+      return messages;
     }
   }
 
   /** Starts a cluster without reporting its progress. */
   public static Cluster start(
-      String asked,
-      Image own,
+      String imageOverride,
+      Image defaultImage,
       Function<String, ContainerSpec> spec,
       Function<Containers, Service> service,
       Time time)
       throws ClusterFailed {
-    return start(asked, own, spec, service, time, StartProgress.NONE);
+    return start(imageOverride, defaultImage, spec, service, time, StartProgress.NONE);
   }
 
   /**
    * Starts the nodes and waits until they are ready.
    *
-   * @param asked image that the user chose instead of the system's own, or empty
-   * @param own the system's own image
+   * @param imageOverride image that the user chose instead of the system's own, or empty
+   * @param defaultImage the system's own image
    * @param spec creates the spec from the image's name
    * @param service creates the service from the started nodes, which may not serve yet
    */
   public static Cluster start(
-      String asked,
-      Image own,
+      String imageOverride,
+      Image defaultImage,
       Function<String, ContainerSpec> spec,
       Function<Containers, Service> service,
       Time time,
@@ -110,13 +110,16 @@ public final class ContainerCluster extends ServerCluster {
     Containers.Preparation preparation =
         engine ->
             ContainerLayout.of(
-                spec.apply(asked.isEmpty() ? own.ensure(engine) : present(engine, asked)));
+                spec.apply(
+                    imageOverride.isEmpty()
+                        ? defaultImage.ensure(engine)
+                        : requireImage(engine, imageOverride)));
     return new ContainerCluster(
         Containers.create(preparation, time).startAll(progress), service, time, progress);
   }
 
-  /** Checks the image before anything is created. */
-  private static String present(Engine engine, String image) throws ClusterFailed {
+  /** Checks that the image exists, before anything is created. */
+  private static String requireImage(Engine engine, String image) throws ClusterFailed {
     if (Images.id(engine, image).isEmpty()) {
       throw new ClusterFailed(
           "Docker has no image %s: pull it (docker pull %s) or drop --image"

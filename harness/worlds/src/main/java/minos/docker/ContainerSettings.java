@@ -6,18 +6,18 @@ import java.util.Map;
 /**
  * Container settings that only a few systems need.
  *
- * @param settableClocks whether the clocks of its server can be set, although its image brings
- *     nothing for that; the spec then has to name its whole command
- * @param hostNames its own host name, and further ones under which the other nodes find it; empty
- *     for the name of the node
- * @param readOnly files and folders of the Docker host that it can read, by their path in the
+ * @param settableClocks whether the server's clocks can be set without support from its image; the
+ *     spec must then give the whole command
+ * @param hostNames the container's host name, followed by aliases for the other nodes; empty for
+ *     the name of the node
+ * @param readOnly the files and folders of the Docker host to mount read-only, by their path in the
  *     container
- * @param user that runs the server; empty for that of the image
- * @param workingFolder of the server; empty for that of the image
- * @param image image of its own; empty for that of the cluster
- * @param moreData further folders that are treated like its data folder
- * @param watchedCalls whether Minos watches the system calls of its server; this, too, needs its
- *     whole command
+ * @param user the user that runs the server; empty for the image's default
+ * @param workingFolder the server's working directory; empty for the image's default
+ * @param image the container's image; empty for the cluster's image
+ * @param moreData further folders that are treated like the data folder
+ * @param watchedCalls whether Minos watches the server's system calls; this also needs the whole
+ *     command
  */
 public record ContainerSettings(
     boolean settableClocks,
@@ -42,7 +42,7 @@ public record ContainerSettings(
     this(settableClocks, hostNames, readOnly, user, workingFolder, image, List.of());
   }
 
-  /** Creates the settings of a container whose system calls nobody watches. */
+  /** Creates the settings of a container whose system calls are not watched. */
   public ContainerSettings(
       boolean settableClocks,
       List<String> hostNames,

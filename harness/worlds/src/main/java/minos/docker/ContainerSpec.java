@@ -10,11 +10,11 @@ import minos.host.clock.ServerClocks;
 /**
  * The specification of a cluster in containers.
  *
- * @param run name of the run; part of all names and labels
- * @param image image of every node
+ * @param run the name of the run; part of all names and labels
+ * @param image the image of every node
  * @param keep whether to keep everything when the cluster is closed
- * @param hasTools whether the image has bash and what network faults need; if not, they are
- *     injected from a container beside each node
+ * @param hasTools whether the image has bash and the tools for network faults; if not, faults are
+ *     injected from a sidecar container of each node
  */
 public record ContainerSpec(
     String run, String image, List<NodeSpec> nodes, boolean keep, boolean hasTools) {
@@ -29,14 +29,15 @@ public record ContainerSpec(
   /**
    * The specification of one container. All nodes can resolve one another's names.
    *
-   * @param command command of the node; empty for that of the image
-   * @param ports ports for clients; published if the Docker host is another machine
-   * @param dataPath folder in the container that is kept on a volume
-   * @param files files in the container that are collected with the logs, see {@link
+   * @param command the node's command; empty for the image's command
+   * @param ports the ports for clients; published if the Docker host is another machine
+   * @param dataPath the folder in the container that is kept on a volume
+   * @param files the files in the container that are collected with the logs, see {@link
    *     minos.host.cluster.FileGlob}
-   * @param layout which of its files are logs or snapshots
-   * @param diskMegabytes size of its own file system for the data folder; 0 for an ordinary volume
-   * @param settings what few containers need
+   * @param layout recognizes the node's log and snapshot files
+   * @param diskMegabytes the size of a dedicated file system for the data folder; 0 for an ordinary
+   *     volume
+   * @param settings rarely needed settings
    */
   public record NodeSpec(
       String name,
@@ -117,7 +118,7 @@ public record ContainerSpec(
    * @param command must read the clock through the C library
    */
   public static List<String> withClocks(List<String> command) {
-    return ServerClocks.launching(command);
+    return ServerClocks.withFaketime(command);
   }
 
   /** The name of the run, in a form that Docker accepts for containers and networks. */

@@ -41,11 +41,11 @@ import minos.time.Time;
  */
 public final class Containers extends HostServers<ContainerNode> {
   private final Engine engine;
-  private final ContainerReachability reach;
+  private final ContainerReachability reachability;
   private final ContainerSpec spec;
   private final int portsPerNode;
-  private final DockerObjectManager construction;
-  private final Thread onExit;
+  private final DockerObjectManager objectManager;
+  private final Thread shutdownHook;
 
   /** Whether nobody else uses the engine, so that it is closed with the containers. */
   private boolean ownsEngine;
@@ -53,17 +53,17 @@ public final class Containers extends HostServers<ContainerNode> {
   private Containers(
       Engine engine,
       ContainerLayout layout,
-      DockerObjectManager construction,
-      Thread onExit,
+      DockerObjectManager objectManager,
+      Thread shutdownHook,
       Time time)
       throws ClusterFailed {
-    super(construction.make(), time);
+    super(objectManager.createTracked(), time);
     this.engine = engine;
-    this.reach = ContainerReachability.of(engine);
+    this.reachability = ContainerReachability.of(engine);
     this.spec = layout.spec();
     this.portsPerNode = layout.portsPerNode();
-    this.construction = construction;
-    this.onExit = onExit;
+    this.objectManager = objectManager;
+    this.shutdownHook = shutdownHook;
     nodes.stream()
         .filter(node -> node.spec().settings().settableClocks())
         .forEach(node -> useClocks(node, new PreloadedLibraryClockProbe(node.host())));
@@ -77,8 +77,8 @@ public final class Containers extends HostServers<ContainerNode> {
   }
 
   /**
-   * Connects to the engine, and creates containers that close the connection when they are closed;
-   * starts none of them.
+   * Connects to the engine and creates the containers, without starting them. Closing them also
+   * closes the connection.
    */
   public static Containers create(Preparation preparation, Time time) throws ClusterFailed {
     Engine engine = Engine.connect();
@@ -114,14 +114,14 @@ public final class Containers extends HostServers<ContainerNode> {
   private static Containers create(
       Engine engine, NodeShell shell, ContainerLayout layout, Time time) throws ClusterFailed {
     LeftoverRemover.remove(engine);
-    DockerObjectManager construction =
+    DockerObjectManager objectManager =
         new DockerObjectManager(engine, ContainerReachability.of(engine), shell, layout);
-    Thread onExit = new Thread(construction::remove, "minos-docker-exit");
-    Runtime.getRuntime().addShutdownHook(onExit);
+    Thread shutdownHook = new Thread(objectManager::remove, "minos-docker-exit");
+    Runtime.getRuntime().addShutdownHook(shutdownHook);
     try {
-      return new Containers(engine, layout, construction, onExit, time);
+      return new Containers(engine, layout, objectManager, shutdownHook, time);
     } catch (ClusterFailed | RuntimeException e) {
-      construction.remove();
+      objectManager.remove();
       throw e;
     }
   }
@@ -142,26 +142,26 @@ public final class Containers extends HostServers<ContainerNode> {
     try {
       super.start(names, progress);
       for (String name : names) {
-        node(name).takeOwnDisks();
+        node(name).enableDiskFaults();
       }
     } catch (ClusterFailed | FaultNotInjected e) {
       throw new ClusterFailed(EngineErrorExplainer.explain(String.valueOf(e.getMessage())), e);
     }
     if (spec.keep()) {
-      forgetExit();
+      removeShutdownHook();
     }
   }
 
   /** Why nodes cannot have their own disks here, in one line; empty if they can. */
   public static Optional<String> diskObstacle() {
-    return VolumeAccessCheck.obstacle().or(LoopDisk::obstacle);
+    return VolumeAccessCheck.obstacle().or(LoopDisk::unsupportedReason);
   }
 
   /**
-   * Why the clocks of a server cannot be changed, in one line; empty if they probably can. The
-   * start of a cluster finds out for certain.
+   * Why the clocks of a server cannot be changed, in one line; empty if they probably can. Only
+   * starting the cluster shows it for certain.
    *
-   * @param command of the server if its image has none
+   * @param command the server's command, used if its image has none
    */
   public static Optional<String> clockObstacle(String image, List<String> command) {
     return ImageProgram.clockObstacle(image, command);
@@ -170,12 +170,12 @@ public final class Containers extends HostServers<ContainerNode> {
   /** Why clients cannot be partitioned from nodes here, in one line; empty if they can. */
   public static Optional<String> clientCutObstacle() {
     try (Engine engine = Engine.connect()) {
-      ContainerReachability reach = ContainerReachability.of(engine);
-      return reach.isDirect()
+      ContainerReachability reachability = ContainerReachability.of(engine);
+      return reachability.isDirect()
           ? Optional.empty()
           : Optional.of(
               "clients reach containers only "
-                  + reach
+                  + reachability
                   + ", so a partition between clients and "
                   + "nodes cannot be verified");
     } catch (ClusterFailed e) {
@@ -199,13 +199,13 @@ public final class Containers extends HostServers<ContainerNode> {
    * @param port one of {@link ContainerSpec.NodeSpec#ports}
    */
   public InetSocketAddress address(String node, int port) {
-    ContainerNode found = node(node);
-    return reach.isDirect()
-        ? new InetSocketAddress(Subnet.inetAddress(found.host().address()), port)
+    ContainerNode container = node(node);
+    return reachability.isDirect()
+        ? new InetSocketAddress(Subnet.inetAddress(container.host().address()), port)
         : new InetSocketAddress(
-            reach.host(),
+            reachability.host(),
             PublishedPorts.of(
-                found.host().address(), portsPerNode, found.spec().ports().indexOf(port)));
+                container.host().address(), portsPerNode, container.spec().ports().indexOf(port)));
   }
 
   /** The addresses of a port on all nodes, by node name; see {@link #address}. */
@@ -218,15 +218,15 @@ public final class Containers extends HostServers<ContainerNode> {
   /**
    * Enables the fault injection that is built into the nodes.
    *
-   * @param control creates the control of a node by its name
-   * @param clocks whether they were started {@link ContainerSpec#withClocks}
+   * @param control creates the control for a node name
+   * @param clocks whether the nodes' commands were wrapped by {@link ContainerSpec#withClocks}
    */
   public void control(Function<String, NodeControl> control, boolean clocks) {
     for (ContainerNode node : nodes) {
-      NodeControl told = control.apply(node.name());
-      node.use(told);
+      NodeControl nodeControl = control.apply(node.name());
+      node.use(nodeControl);
       if (clocks) {
-        useClocks(node, new SelfReportedClockProbe(told, time));
+        useClocks(node, new SelfReportedClockProbe(nodeControl, time));
       }
     }
   }
@@ -234,7 +234,8 @@ public final class Containers extends HostServers<ContainerNode> {
   /**
    * Runs a command in the container of a running node, with the tools of its image.
    *
-   * @return {@link CommandResult#lacksProgram} if the image lacks it; not if the node is down
+   * @return a result for which {@link CommandResult#isProgramMissing} is true if the image lacks
+   *     the program, but false if the node is down
    */
   public LocalCommand.Result runInside(String node, Duration limit, String... words) {
     CommandResult result = node(node).host().runBesideServer(limit, words);
@@ -242,18 +243,18 @@ public final class Containers extends HostServers<ContainerNode> {
   }
 
   /**
-   * Gives a node that is down another container, such as one with another version of its image. It
-   * keeps its address and data.
+   * Replaces the container of a node that is down, for example to run another version of its image.
+   * The node keeps its address and data.
    */
   public void replace(ContainerSpec.NodeSpec next) throws FaultNotInjected {
     replace(new ContainerLayout.Container(next, List.of()));
   }
 
-  /** The same for a container that gets files. */
+  /** Replaces the container of a node that is down, and gives the new container its files. */
   public void replace(ContainerLayout.Container next) throws FaultNotInjected {
     try {
-      construction.replace(node(next.spec().name()), next.spec());
-      node(next.spec().name()).give(next.files());
+      objectManager.replace(node(next.spec().name()), next.spec());
+      node(next.spec().name()).setFiles(next.files());
     } catch (ClusterFailed e) {
       throw new FaultNotInjected(String.valueOf(e.getMessage()), e);
     }
@@ -271,20 +272,20 @@ public final class Containers extends HostServers<ContainerNode> {
   /** Image, engine and addresses, for run.json. */
   @Override
   public Map<String, String> description() {
-    Map<String, String> words = new TreeMap<>();
-    words.put("image", spec.image());
-    words.put("image-id", Images.id(engine, spec.image()).orElse("unknown"));
-    words.put("engine", engine.version());
-    words.put("engine-api", engine.apiVersion());
-    words.put("engine-at", engine.endpoint().toString());
-    words.put("kernel", engine.kernel());
-    nodes.forEach(node -> words.put("address-" + node.name(), node.host().address()));
-    return words;
+    Map<String, String> properties = new TreeMap<>();
+    properties.put("image", spec.image());
+    properties.put("image-id", Images.id(engine, spec.image()).orElse("unknown"));
+    properties.put("engine", engine.version());
+    properties.put("engine-api", engine.apiVersion());
+    properties.put("engine-at", engine.endpoint().toString());
+    properties.put("kernel", engine.kernel());
+    nodes.forEach(node -> properties.put("address-" + node.name(), node.host().address()));
+    return properties;
   }
 
   /**
    * Writes the output of each node over all its restarts to {@code folder/<node>/container.log},
-   * and copies the files that the spec names; also of nodes that are down.
+   * and copies the files that the spec names. Includes nodes that are down.
    */
   @Override
   public void collectLogs(Path folder) throws IOException {
@@ -313,29 +314,29 @@ public final class Containers extends HostServers<ContainerNode> {
 
   @Override
   public void close() {
-    end(!spec.keep());
+    shutDown(!spec.keep());
   }
 
   @Override
   public void remove() {
-    end(true);
+    shutDown(true);
   }
 
-  private void end(boolean removes) {
+  private void shutDown(boolean removes) {
     super.close();
     if (removes) {
-      construction.remove();
+      objectManager.remove();
       nodes.forEach(ContainerNode::unwatchCalls);
-      forgetExit();
+      removeShutdownHook();
     }
     if (ownsEngine) {
       engine.close();
     }
   }
 
-  private void forgetExit() {
+  private void removeShutdownHook() {
     try {
-      Runtime.getRuntime().removeShutdownHook(onExit);
+      Runtime.getRuntime().removeShutdownHook(shutdownHook);
     } catch (IllegalStateException e) {
       // The JVM is ending; the hook has nothing left to do.
     }

@@ -29,29 +29,29 @@ import org.testcontainers.dockerclient.TransportConfig;
  * its start-up checks, which pull a helper image.
  */
 public final class Engine implements AutoCloseable {
-  private static final Duration PATIENCE = Duration.ofSeconds(3);
+  private static final Duration PING_TIMEOUT = Duration.ofSeconds(3);
 
   /** Includes loading the client, which takes many seconds on a busy machine. */
-  private static final Duration CONNECT_LIMIT = Duration.ofSeconds(20);
+  private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(20);
 
   private final DockerClient client;
-  private final Way way;
+  private final Route route;
   private final Version version;
 
   /**
    * The address of an engine.
    *
-   * @param endpoint as the user names it
-   * @param socket socket to which the client connects
-   * @param host the Docker host; empty for a socket of this machine
+   * @param endpoint the address as the user gives it
+   * @param socket the socket to which the client connects
+   * @param host the Docker host; empty for a socket on this machine
    */
-  private record Way(URI endpoint, URI socket, Optional<String> host) {
-    static Way to(URI endpoint) throws IOException {
+  private record Route(URI endpoint, URI socket, Optional<String> host) {
+    static Route to(URI endpoint) throws IOException {
       if (!SshTunnel.SCHEME.equals(endpoint.getScheme())) {
-        return new Way(endpoint, endpoint, Optional.ofNullable(endpoint.getHost()));
+        return new Route(endpoint, endpoint, Optional.ofNullable(endpoint.getHost()));
       }
       SshTunnel tunnel = SshTunnel.to(endpoint);
-      return new Way(endpoint, tunnel.socket(), Optional.of(tunnel.host()));
+      return new Route(endpoint, tunnel.socket(), Optional.of(tunnel.host()));
     }
   }
 
@@ -62,18 +62,18 @@ public final class Engine implements AutoCloseable {
     }
   }
 
-  private Engine(Way way, DockerClient client) {
+  private Engine(Route route, DockerClient client) {
     this.client = client;
-    this.way = way;
+    this.route = route;
     this.version = client.versionCmd().exec();
   }
 
   /**
-   * Connects to the engine: that of the user's Testcontainers settings, DOCKER_HOST or the Docker
-   * context, otherwise the usual sockets. Fails at once, or after three seconds if an engine
-   * accepts but does not respond.
+   * Connects to the engine named by the user's Testcontainers settings, DOCKER_HOST or the Docker
+   * context, and otherwise tries the default sockets. Fails at once, or after three seconds if an
+   * engine accepts the connection but does not respond.
    *
-   * @throws ClusterFailed if none responds; the message lists the tried addresses
+   * @throws ClusterFailed if no engine responds; the message lists the tried addresses
    */
   public static Engine connect() throws ClusterFailed {
     try {
@@ -102,10 +102,10 @@ public final class Engine implements AutoCloseable {
     for (TransportConfig engine : engines) {
       URI endpoint = engine.getDockerHost();
       try {
-        Way way = Way.to(endpoint);
-        Optional<String> refusal = EnginePing.refusal(way.socket(), PATIENCE);
+        Route route = Route.to(endpoint);
+        Optional<String> refusal = EnginePing.whyUnreachable(route.socket(), PING_TIMEOUT);
         if (refusal.isEmpty()) {
-          return answering(way, engine);
+          return connectWithTimeout(route, engine);
         }
         refusals.add(endpoint + ": " + refusal.get());
       } catch (IOException e) {
@@ -116,24 +116,27 @@ public final class Engine implements AutoCloseable {
   }
 
   /** Connects on another thread, since the client has no time limit. */
-  private static Engine answering(Way way, TransportConfig engine) throws NoAnswer {
+  private static Engine connectWithTimeout(Route route, TransportConfig engine) throws NoAnswer {
     TransportConfig config =
-        TransportConfig.builder().dockerHost(way.socket()).sslConfig(engine.getSslConfig()).build();
+        TransportConfig.builder()
+            .dockerHost(route.socket())
+            .sslConfig(engine.getSslConfig())
+            .build();
     FutureTask<Engine> connection =
         new FutureTask<>(
-            () -> new Engine(way, DockerClientProviderStrategy.getClientForConfig(config)));
+            () -> new Engine(route, DockerClientProviderStrategy.getClientForConfig(config)));
     Thread.ofPlatform().daemon().name("minos-engine").start(connection);
     try {
-      return connection.get(CONNECT_LIMIT.toSeconds(), TimeUnit.SECONDS);
+      return connection.get(CONNECT_TIMEOUT.toSeconds(), TimeUnit.SECONDS);
     } catch (InterruptedException | ExecutionException | TimeoutException e) {
       if (e instanceof InterruptedException) {
         Thread.currentThread().interrupt();
       }
       String why =
           e instanceof TimeoutException
-              ? "no response within " + CONNECT_LIMIT.toSeconds() + " s"
+              ? "no response within " + CONNECT_TIMEOUT.toSeconds() + " s"
               : reason(e);
-      throw new NoAnswer("at " + way.endpoint() + ": " + why, e);
+      throw new NoAnswer("at " + route.endpoint() + ": " + why, e);
     }
   }
 
@@ -157,7 +160,7 @@ public final class Engine implements AutoCloseable {
   }
 
   public URI endpoint() {
-    return way.endpoint();
+    return route.endpoint();
   }
 
   /**
@@ -165,10 +168,10 @@ public final class Engine implements AutoCloseable {
    * addresses; otherwise empty.
    */
   public Optional<String> farHost() {
-    return way.host().filter(host -> !isHere(host));
+    return route.host().filter(host -> !isLocalHost(host));
   }
 
-  private static boolean isHere(String host) {
+  private static boolean isLocalHost(String host) {
     try {
       InetAddress address = InetAddress.getByName(host);
       return address.isLoopbackAddress() || NetworkInterface.getByInetAddress(address) != null;

@@ -12,13 +12,15 @@ public final class EngineFaultLimits {
   private EngineFaultLimits() {}
 
   /**
-   * @param image has the tools for network faults
+   * Returns the unavailable faults, each with its reason.
+   *
+   * @param image the image that contains the tools for network faults
    */
   public static Map<Capability, String> of(String image) {
     Map<Capability, String> lacks =
-        Capabilities.lacksAllBut(
+        Capabilities.allMissingExcept(
             List.of(
-                Capabilities.WITHOUT_HELP, Capabilities.DISKS_AND_CLOCKS, Capabilities.OF_STORE),
+                Capabilities.OS_LEVEL, Capabilities.DISKS_AND_CLOCKS, Capabilities.STORE_DEPENDENT),
             "containers do not support it");
     lacks.put(Capability.POD_DELETION, "only Kubernetes has pods");
     lacks.putAll(Kernel.of(image).lacks());
@@ -35,8 +37,10 @@ public final class EngineFaultLimits {
     return lacks;
   }
 
-  /** Adds the reason to each of the capabilities, if there is one. */
-  public static void add(Map<Capability, String> lacks, Optional<String> why, Capability... all) {
-    why.ifPresent(reason -> List.of(all).forEach(capability -> lacks.put(capability, reason)));
+  /** Marks the capabilities as unavailable if a reason is given. */
+  public static void add(
+      Map<Capability, String> lacks, Optional<String> why, Capability... capabilities) {
+    why.ifPresent(
+        reason -> List.of(capabilities).forEach(capability -> lacks.put(capability, reason)));
   }
 }

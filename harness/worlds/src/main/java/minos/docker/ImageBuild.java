@@ -5,11 +5,11 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * The options for building an image, as {@code docker build} has them.
+ * The options for building an image, as for {@code docker build}.
  *
- * @param context folder with all files that the Dockerfile copies
- * @param dockerfile path of the Dockerfile, from that folder
- * @param target stage to build; empty for the last one
+ * @param context the folder with all files that the Dockerfile copies
+ * @param dockerfile the path of the Dockerfile, relative to that folder
+ * @param target the stage to build; empty for the last stage
  */
 public record ImageBuild(
     Path context, String dockerfile, Map<String, String> arguments, Optional<String> target) {

@@ -99,7 +99,7 @@ public final class Images {
       Consumer<String> log)
       throws ClusterFailed {
     BuildOutput output = new BuildOutput();
-    BuildImageResultCallback building =
+    BuildImageResultCallback callback =
         new BuildImageResultCallback() {
           @Override
           public void onNext(BuildResponseItem item) {
@@ -107,7 +107,7 @@ public final class Images {
             String stream = item.getStream();
             if (stream != null) {
               output.add(stream);
-              String line = BuildOutput.plain(stream).strip();
+              String line = BuildOutput.stripColours(stream).strip();
               if (!line.isEmpty()) {
                 log.accept(line);
               }
@@ -119,14 +119,18 @@ public final class Images {
           .withTags(Set.of(name))
           .withLabels(labels)
           .withForcerm(true)
-          .exec(building)
+          .exec(callback)
           .awaitImageId(BUILD_MINUTES_MAX, TimeUnit.MINUTES);
       return id(engine, name).orElseThrow();
     } catch (RuntimeException e) {
-      String words = output.lastOutput();
+      String lastOutput = output.lastOutput();
       String reason = Engine.reason(e).replaceFirst("^Could not build image: ", "");
       throw ClusterFailed.logged(
-          "building image " + name + " failed: " + (words.isEmpty() ? "" : words + "; ") + reason,
+          "building image "
+              + name
+              + " failed: "
+              + (lastOutput.isEmpty() ? "" : lastOutput + "; ")
+              + reason,
           e);
     }
   }
@@ -171,24 +175,24 @@ public final class Images {
   public static String ensure(
       Engine engine, String name, String fingerprint, ContextWriter writer, Consumer<String> log)
       throws ClusterFailed {
-    Optional<InspectImageResponse> present = inspect(engine, name);
-    if (present.filter(image -> fingerprint.equals(fingerprint(image))).isPresent()) {
-      return String.valueOf(present.get().getId());
+    Optional<InspectImageResponse> existing = inspect(engine, name);
+    if (existing.filter(image -> fingerprint.equals(fingerprint(image))).isPresent()) {
+      return String.valueOf(existing.get().getId());
     }
     log.accept(
         "building image "
             + name
-            + (present.isPresent() ? " again, because its content has changed" : ""));
-    Path folder = TemporaryFolders.folder("minos-image-");
+            + (existing.isPresent() ? " again, because its content has changed" : ""));
+    Path folder = TemporaryFolders.create("minos-image-");
     try {
       Path context = Files.createDirectory(folder.resolve("context"));
       writer.write(context);
-      String id = buildWritten(engine, name, context, fingerprint, log);
+      String id = buildFromFolder(engine, name, context, fingerprint, log);
       log.accept("image " + name + " " + shortId(id));
-      present
+      existing
           .map(old -> String.valueOf(old.getId()))
           .filter(old -> !old.equals(id))
-          .ifPresent(old -> forget(engine, old));
+          .ifPresent(old -> removeOldImage(engine, old));
       return id;
     } catch (IOException e) {
       throw new ClusterFailed("cannot write the files of image " + name + ": " + e.getMessage(), e);
@@ -205,7 +209,7 @@ public final class Images {
     }
   }
 
-  private static String buildWritten(
+  private static String buildFromFolder(
       Engine engine, String name, Path context, String fingerprint, Consumer<String> log)
       throws ClusterFailed, IOException {
     Path archive = context.resolveSibling("context.tar");
@@ -217,7 +221,7 @@ public final class Images {
   }
 
   /** Removes the old image after a rebuild, unless a container still uses it. */
-  private static void forget(Engine engine, String id) {
+  private static void removeOldImage(Engine engine, String id) {
     try {
       engine.client().removeImageCmd(id).exec();
     } catch (DockerException e) {
@@ -229,7 +233,7 @@ public final class Images {
     try {
       return Optional.of(engine.client().inspectImageCmd(name).exec());
     } catch (NotFoundException | BadRequestException e) {
-      // The latter for invalid names.
+      // An invalid name causes BadRequestException.
       return Optional.empty();
     }
   }

@@ -10,17 +10,17 @@ import minos.cluster.ClusterFailed;
 import minos.docker.image.OneShotContainer;
 
 /**
- * Finds out which network faults are available, such as delayed or lost packets: that depends on
+ * Finds out which network faults are available, such as delayed or lost packets, which depends on
  * the Linux kernel of the Docker host.
  *
- * @param netem error of a netem queue; empty if it works
- * @param tbf error of a tbf queue; empty if it works
- * @param relay error of redirecting a connection to a relay; empty if it works
+ * @param netem the error from adding a netem queue; empty if that works
+ * @param tbf the error from adding a tbf queue; empty if that works
+ * @param relay the error from redirecting a connection to a relay; empty if that works
  */
 public record Kernel(String netem, String tbf, String relay) {
-  private static final Map<String, Kernel> ASKED = new ConcurrentHashMap<>();
+  private static final Map<String, Kernel> RESULTS_BY_IMAGE = new ConcurrentHashMap<>();
 
-  private static final String QUESTIONS =
+  private static final String PROBE_SCRIPT =
       """
       ask() { if out=$(eval "$2" 2>&1); then echo "$1 ok"; else echo "$1 ${out//$'\\n'/ }"; fi; }
       ask netem 'tc qdisc add dev lo root netem delay 1ms'
@@ -37,55 +37,57 @@ public record Kernel(String netem, String tbf, String relay) {
    * @param image image of the nodes; if the engine does not have it yet, its base image is used
    */
   public static Kernel of(String image) {
-    return ASKED.computeIfAbsent(image, Kernel::ask);
+    return RESULTS_BY_IMAGE.computeIfAbsent(image, Kernel::probe);
   }
 
-  private static Kernel ask(String image) {
+  private static Kernel probe(String image) {
     try (Engine engine = Engine.connect()) {
-      String asked = Images.id(engine, image).isPresent() ? image : Images.BASE;
-      return read(OneShotContainer.run(engine, asked, QUESTIONS));
+      String probedImage = Images.id(engine, image).isPresent() ? image : Images.BASE;
+      return read(OneShotContainer.run(engine, probedImage, PROBE_SCRIPT));
     } catch (ClusterFailed e) {
       return new Kernel("", "", "");
     }
   }
 
-  public static Kernel read(String answer) {
-    return new Kernel(said(answer, "netem"), said(answer, "tbf"), said(answer, "relay"));
+  public static Kernel read(String output) {
+    return new Kernel(error(output, "netem"), error(output, "tbf"), error(output, "relay"));
   }
 
   /**
-   * Returns the error that the script printed for a question; empty if there is none, or if the
-   * base image lacks a program, which says nothing about the kernel.
+   * Returns the error that the script printed for a feature; empty if there is none, or if the base
+   * image lacks a program, which says nothing about the kernel.
    */
-  private static String said(String answer, String question) {
-    Matcher line = Pattern.compile("(?m)^" + question + " (.*)$").matcher(answer);
-    String said = line.find() ? line.group(1).strip() : "";
-    return said.equals("ok") || said.contains(NO_SUCH_PROGRAM) ? "" : said;
+  private static String error(String output, String feature) {
+    Matcher line = Pattern.compile("(?m)^" + feature + " (.*)$").matcher(output);
+    String error = line.find() ? line.group(1).strip() : "";
+    return error.equals("ok") || error.contains(NO_SUCH_PROGRAM) ? "" : error;
   }
 
   /** The faults that are not available, each with the reason; empty if that is unknown. */
   public Map<Capability, String> lacks() {
     Map<Capability, String> lacks = new EnumMap<>(Capability.class);
     if (!netem.isEmpty()) {
-      lacks.put(Capability.PACKETS_NETEM, lacking("no netem", netem));
+      lacks.put(Capability.PACKETS_NETEM, missingFeatureMessage("no netem", netem));
     }
     if (!tbf.isEmpty()) {
-      lacks.put(Capability.PACKETS_RATE, lacking("no tbf", tbf));
+      lacks.put(Capability.PACKETS_RATE, missingFeatureMessage("no tbf", tbf));
     }
     if (!relay.isEmpty()) {
       lacks.put(
           Capability.PACKETS_HALF_OPEN,
-          lacking("no support for redirecting connections to " + "a relay", relay));
+          missingFeatureMessage("no support for redirecting connections to " + "a relay", relay));
     }
     if (!netem.isEmpty() && !relay.isEmpty()) {
-      lacks.put(Capability.PACKETS_DELAY, lacking("neither netem nor a relay", relay));
-      lacks.put(Capability.PACKETS_DUPLICATE, lacking("neither netem nor a relay", relay));
+      lacks.put(
+          Capability.PACKETS_DELAY, missingFeatureMessage("neither netem nor a relay", relay));
+      lacks.put(
+          Capability.PACKETS_DUPLICATE, missingFeatureMessage("neither netem nor a relay", relay));
     }
     return lacks;
   }
 
-  private static String lacking(String what, String said) {
-    return "the kernel of the Docker host has %s (%s); use --in sim".formatted(what, said);
+  private static String missingFeatureMessage(String what, String error) {
+    return "the kernel of the Docker host has %s (%s); use --in sim".formatted(what, error);
   }
 
   /** How each available fault is injected, if there are two ways. */

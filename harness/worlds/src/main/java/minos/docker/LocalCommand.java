@@ -13,7 +13,7 @@ public final class LocalCommand {
     }
 
     public boolean lacksProgram() {
-      return new CommandResult(exit, output).lacksProgram();
+      return new CommandResult(exit, output).isProgramMissing();
     }
   }
 }

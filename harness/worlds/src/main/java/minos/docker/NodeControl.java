@@ -3,7 +3,7 @@ package minos.docker;
 import minos.cluster.FaultNotInjected;
 import minos.cluster.Saboteur;
 
-/** Controls a node from inside its process, if that was built for tests. */
+/** Controls a node from inside its process, if the server was built for tests. */
 public interface NodeControl extends Saboteur {
   /** Reads the clocks of the node. */
   Clocks clocks() throws FaultNotInjected;
@@ -14,8 +14,8 @@ public interface NodeControl extends Saboteur {
   /**
    * Readings of the clocks of a process.
    *
-   * @param wallMillis since 1970
-   * @param monotonicNanos since any moment
+   * @param wallMillis the time since 1970
+   * @param monotonicNanos the time since an arbitrary origin
    */
   record Clocks(long wallMillis, long monotonicNanos) {}
 }

@@ -1,6 +1,6 @@
 /**
- * Containers as hosts; the only packages that use Testcontainers and the API of Docker. This one
- * has the types for systems under test, on which the packages below it build. Read {@link
+ * Containers as hosts. Only this package and its subpackages use Testcontainers and the Docker API.
+ * It contains the types for systems under test, on which the subpackages build. Read {@link
  * minos.docker.Containers} first.
  */
 @NullMarked

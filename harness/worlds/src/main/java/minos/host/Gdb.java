@@ -9,7 +9,7 @@ import minos.local.LocalProgram;
 
 /** Gets the stacks of native programs. All results are empty if gdb is missing or fails. */
 public final class Gdb {
-  private static final Duration LIMIT = Duration.ofSeconds(30);
+  private static final Duration TIMEOUT = Duration.ofSeconds(30);
   private static final String ALL_THREADS = "thread apply all bt 30";
 
   /** The first mapped file is the program. */
@@ -18,27 +18,27 @@ public final class Gdb {
   private Gdb() {}
 
   public static String threadsOf(long process) {
-    return ifStacks(run(ALL_THREADS, "-p", String.valueOf(process)));
+    return stacksOrEmpty(run(ALL_THREADS, "-p", String.valueOf(process)));
   }
 
   public static String threadsIn(Path core) {
-    return inCore(ALL_THREADS, core);
+    return runOnCore(ALL_THREADS, core);
   }
 
   public static String crashedThreadIn(Path core) {
-    return inCore("bt 30", core)
+    return runOnCore("bt 30", core)
         .lines()
         .filter(line -> line.startsWith("#"))
         .distinct()
         .collect(Collectors.joining("\n"));
   }
 
-  private static String inCore(String command, Path core) {
+  private static String runOnCore(String command, Path core) {
     Matcher program = MAPPED_FILE.matcher(run("info proc mappings", "-c", core.toString()));
-    return program.find() ? ifStacks(run(command, program.group(1), core.toString())) : "";
+    return program.find() ? stacksOrEmpty(run(command, program.group(1), core.toString())) : "";
   }
 
-  private static String ifStacks(String output) {
+  private static String stacksOrEmpty(String output) {
     return output.contains("\n#1 ") ? output : "";
   }
 
@@ -55,9 +55,9 @@ public final class Gdb {
                 "set print frame-arguments none",
                 "-ex",
                 command)
-            .and(target)
-            .with("DEBUGINFOD_URLS", "")
-            .run(LIMIT)
+            .withArguments(target)
+            .withEnvironment("DEBUGINFOD_URLS", "")
+            .run(TIMEOUT)
             .output();
   }
 }

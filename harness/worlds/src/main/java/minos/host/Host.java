@@ -19,48 +19,48 @@ public interface Host {
   String address();
 
   /**
-   * Its IPv4 and IPv6 addresses in all networks, which a partition cuts, too; may be empty if it
-   * has only one.
+   * The host's IPv4 and IPv6 addresses in all networks, which a partition also cuts; may be empty
+   * if it has only one address.
    */
   default Set<String> allAddresses() {
     return Set.of();
   }
 
   /**
-   * The IPv4 addresses to which other nodes may send in order to reach it: its own, and those that
-   * are translated to that on the way.
+   * The IPv4 addresses at which other nodes can reach this host: its own address, and any address
+   * that is translated to it on the way.
    */
   default List<String> destinations() {
     return List.of(address());
   }
 
-  /** The address from which it receives the packets of clients. */
+  /** The source address of the packets that this host receives from clients. */
   String clientAddress();
 
   /** Runs a bash script that may change the network of the server, with iptables, tc and perl. */
   CommandResult run(String script) throws FaultNotInjected;
 
-  /** Runs a program with the files and the tools of the server, which may be very few. */
-  CommandResult runBesideServer(Duration limit, String... words);
+  /** Runs a program with the server's files and tools; few tools may be available. */
+  CommandResult runBesideServer(Duration limit, String... command);
 
   /**
-   * Leaves a script of sh with the host, which runs it like {@link #runBesideServer} if Minos is
-   * killed or cut off. Does nothing on a host without a guard.
+   * Registers an sh script that the host runs, as by {@link #runBesideServer}, if Minos is killed
+   * or cut off. Does nothing on a host without a guard.
    */
   default void addPendingHeal(String script) throws FaultNotInjected {}
 
-  /** Takes back {@link #addPendingHeal}. */
+  /** Undoes {@link #addPendingHeal}. */
   default void removePendingHeal(String script) throws FaultNotInjected {}
 
   /** Starts a program like {@link #run}, without waiting; it ends with the host at the latest. */
-  void launch(List<String> words) throws FaultNotInjected;
+  void launch(List<String> command) throws FaultNotInjected;
 
   /** Writes a file into an existing folder, also while the server is down. */
-  void put(String folder, String file, String text) throws FaultNotInjected;
+  void writeFile(String folder, String file, String text) throws FaultNotInjected;
 
   /**
-   * The port of the connection by which Minos controls it, which no fault may cut; empty if that
-   * takes another way.
+   * The port of the connection by which Minos controls this host, which no fault may cut; empty if
+   * Minos controls it in another way.
    */
   default OptionalInt controlPort() {
     return OptionalInt.empty();
@@ -71,6 +71,6 @@ public interface Host {
     return true;
   }
 
-  /** Whether it keeps its rules of iptables while the server is down; a container does not. */
+  /** Whether the host keeps its iptables rules while the server is down; a container does not. */
   boolean outlivesServer();
 }

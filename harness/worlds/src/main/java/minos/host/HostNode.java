@@ -22,25 +22,28 @@ import minos.time.Polling;
  * A node that is a server on a {@link Host}; it keeps its address and data when it is restarted.
  */
 public class HostNode implements ServerNode {
-  private static final Duration LIMIT = Duration.ofSeconds(10);
+  private static final Duration STATE_CHANGE_TIMEOUT = Duration.ofSeconds(10);
 
   private final Host host;
   private final ServerProcess process;
-  private final List<ServerExit> deaths = new CopyOnWriteArrayList<>();
+  private final List<ServerExit> unexpectedExits = new CopyOnWriteArrayList<>();
   private Optional<StartListener> listener = Optional.empty();
   private Optional<Saboteur> saboteur = Optional.empty();
   private Optional<LoopDiskSaboteur> ownDisk = Optional.empty();
   private Optional<NodeClock> clock = Optional.empty();
-  private volatile boolean started;
-  private int starts;
+  private volatile boolean shouldBeRunning;
+  private int startCount;
   private Optional<Pattern> expectedExit = Optional.empty();
-  private boolean deathNoted;
+  private boolean isExitRecorded;
   private volatile boolean mayEnd;
   private volatile boolean lost;
   private volatile boolean mayFinish;
 
-  /** What a kill leaves on its disk; empty until known. */
-  private volatile String disk = "";
+  /**
+   * The kind of disk that the server reports, which determines what survives a kill; empty until
+   * known.
+   */
+  private volatile String diskKind = "";
 
   /** Brings a host up to date with the faults that began or ended while its server was down. */
   public interface StartListener {
@@ -69,19 +72,20 @@ public class HostNode implements ServerNode {
   }
 
   /** Enables clock faults. */
-  public void use(NodeClock settable) {
-    clock = Optional.of(settable);
+  public void use(NodeClock nodeClock) {
+    clock = Optional.of(nodeClock);
   }
 
   /** Enables the faults that the server injects into itself. */
-  public void use(Saboteur inside) {
-    saboteur = Optional.of(inside);
+  public void use(Saboteur builtInSaboteur) {
+    saboteur = Optional.of(builtInSaboteur);
   }
 
   /**
    * Enables disk faults.
    *
-   * @param folders mount points of its loop disks on this machine, by their paths for the server
+   * @param folders the mount points of the node's loop disks on this machine, keyed by the paths
+   *     that the server sees
    */
   public void useDisks(Map<String, Path> folders) {
     ownDisk = Optional.of(new LoopDiskSaboteur(this, folders));
@@ -93,42 +97,47 @@ public class HostNode implements ServerNode {
     if (state() != State.GONE) {
       return;
     }
-    noteDeath();
-    requireGone();
-    if (starts > 0 && listener.isPresent()) {
+    recordUnexpectedExit();
+    awaitExit();
+    if (startCount > 0 && listener.isPresent()) {
       listener.get().beforeRestart(host);
     }
     process.start();
-    started = true;
-    starts++;
-    deathNoted = false;
+    shouldBeRunning = true;
+    startCount++;
+    isExitRecorded = false;
     if (listener.isPresent()) {
       listener.get().afterStart(host);
     }
     if (state() == State.GONE) {
-      throw new FaultNotInjected(howItEnded(" immediately after its start"));
+      throw new FaultNotInjected(describeExit(" immediately after its start"));
     }
   }
 
-  /** For faults that end the server from outside its host: its next exit is explained. */
+  /**
+   * Marks the server's next exit as expected, for faults that end the server from outside its host.
+   */
   protected final synchronized void expectEnd() throws FaultNotInjected {
-    noteDeath();
-    started = false;
+    recordUnexpectedExit();
+    shouldBeRunning = false;
   }
 
-  /** For a server that somebody else has started again, on a new host. */
-  protected final void hasReturned() throws FaultNotInjected {
+  /** Notifies the listener that somebody else has restarted the server, on a new host. */
+  protected final void onExternalRestart() throws FaultNotInjected {
     if (listener.isPresent()) {
       listener.get().afterStart(host);
     }
   }
 
-  /** Starts it while the cluster starts, when it may be allowed to exit at once. */
+  /**
+   * Starts the server during the start of the cluster; tolerates an immediate exit if the server is
+   * allowed to end.
+   */
   public void startFirst() throws FaultNotInjected {
     try {
       start();
     } catch (FaultNotInjected e) {
-      if (!mayEnd || !started) {
+      if (!mayEnd || !shouldBeRunning) {
         throw e;
       }
     }
@@ -138,7 +147,7 @@ public class HostNode implements ServerNode {
   public synchronized void kill() throws FaultNotInjected {
     expectEnd();
     process.signal(Signal.KILL);
-    requireGone();
+    awaitExit();
   }
 
   @Override
@@ -146,7 +155,7 @@ public class HostNode implements ServerNode {
     expectEnd();
     process.signal(Signal.TERM);
     process.signal(Signal.CONT); // A paused process receives the signal only when it resumes.
-    requireGone();
+    awaitExit();
   }
 
   @Override
@@ -155,14 +164,14 @@ public class HostNode implements ServerNode {
       throw new FaultNotInjected(name() + " is down and cannot be paused");
     }
     process.signal(Signal.STOP);
-    require("PAUSED after SIGSTOP", () -> state() == State.PAUSED);
+    awaitState("PAUSED after SIGSTOP", () -> state() == State.PAUSED);
   }
 
   @Override
   public void resume() throws FaultNotInjected {
     if (state() == State.PAUSED) {
       process.signal(Signal.CONT);
-      require("RUNNING after SIGCONT", () -> state() == State.RUNNING);
+      awaitState("RUNNING after SIGCONT", () -> state() == State.RUNNING);
     }
   }
 
@@ -172,8 +181,8 @@ public class HostNode implements ServerNode {
       return State.LOST;
     }
     State now = process.state();
-    if (now == State.GONE && started && mayFinish) {
-      requireGone();
+    if (now == State.GONE && shouldBeRunning && mayFinish) {
+      awaitExit();
       lost = process.hasSucceeded();
     }
     return lost ? State.LOST : now;
@@ -223,12 +232,13 @@ public class HostNode implements ServerNode {
   }
 
   /** The exit code and the last error of the process. */
-  public String howItEnded() {
-    return howItEnded("");
+  public String describeExit() {
+    return describeExit("");
   }
 
-  private String howItEnded(String when) {
-    return "%s %s%s; last output: %s".formatted(name(), process.fate(), when, lastWords());
+  private String describeExit(String when) {
+    return "%s %s%s; last output: %s"
+        .formatted(name(), process.exitDescription(), when, lastWords());
   }
 
   @Override
@@ -236,9 +246,9 @@ public class HostNode implements ServerNode {
     expectedExit = Optional.of(pattern);
   }
 
-  /** How often it has exited by itself, without the exits that were expected. */
-  public int failures() {
-    return deaths.size();
+  /** The number of times that the server has exited by itself, not counting expected exits. */
+  public int unexpectedExitCount() {
+    return unexpectedExits.size();
   }
 
   @Override
@@ -251,41 +261,44 @@ public class HostNode implements ServerNode {
    * The first exit of this node that no fault explains, with its last output; empty if there was
    * none.
    */
-  public synchronized Optional<ServerExit> death() throws FaultNotInjected {
-    noteDeath();
-    String more = deaths.size() < 2 ? "" : "; it exited %d times".formatted(deaths.size());
-    return deaths.stream().findFirst().map(first -> first.describedAs(first.sentence() + more));
+  public synchronized Optional<ServerExit> firstUnexpectedExit() throws FaultNotInjected {
+    recordUnexpectedExit();
+    String more =
+        unexpectedExits.size() < 2 ? "" : "; it exited %d times".formatted(unexpectedExits.size());
+    return unexpectedExits.stream()
+        .findFirst()
+        .map(first -> first.withSentence(first.sentence() + more));
   }
 
-  private synchronized void noteDeath() throws FaultNotInjected {
-    if (!deathNoted && hasExited()) {
-      deathNoted = true;
-      String how = howItEnded(starts > 1 ? " after a restart" : "");
-      if (expectedExit.filter(it -> it.matcher(how).find()).isEmpty()) {
-        deaths.add(
+  private synchronized void recordUnexpectedExit() throws FaultNotInjected {
+    if (!isExitRecorded && hasExitedByItself()) {
+      isExitRecorded = true;
+      String description = describeExit(startCount > 1 ? " after a restart" : "");
+      if (expectedExit.filter(it -> it.matcher(description).find()).isEmpty()) {
+        unexpectedExits.add(
             new ServerExit(
                 name(),
-                how,
-                process.fate(),
+                description,
+                process.exitDescription(),
                 process.exitNanos(),
-                deaths.isEmpty() ? process.recentOutput() : "",
+                unexpectedExits.isEmpty() ? process.recentOutput() : "",
                 ""));
       }
     }
   }
 
-  /** Whether it has exited and no fault explains that. */
-  public synchronized boolean hasExited() throws FaultNotInjected {
-    return state() == State.GONE && started && !mayEnd;
+  /** Whether the server has exited without an injected fault. */
+  public synchronized boolean hasExitedByItself() throws FaultNotInjected {
+    return state() == State.GONE && shouldBeRunning && !mayEnd;
   }
 
-  /** Starts it again if it has exited and no fault explains that, as a supervisor would. */
+  /** Restarts the server if it has exited without an injected fault, as a supervisor would. */
   public synchronized void restartIfExited() throws FaultNotInjected {
-    if (hasExited()) {
+    if (hasExitedByItself()) {
       try {
         start();
       } finally {
-        started = true; // if that failed, a supervisor tries again
+        shouldBeRunning = true; // if that failed, a supervisor tries again
       }
     }
   }
@@ -295,7 +308,7 @@ public class HostNode implements ServerNode {
     mayEnd = may;
   }
 
-  /** Simulates a power loss: kills the process, and drops all writes not yet fsynced. */
+  /** Pauses the server before a power loss, if it has its own disk. */
   @Override
   public boolean preparePowerLoss() throws FaultNotInjected {
     if (ownDisk.isPresent()) {
@@ -307,16 +320,16 @@ public class HostNode implements ServerNode {
   @Override
   public void losePower() throws FaultNotInjected {
     if (ownDisk.isPresent()) {
-      noteDeath();
-      started = false; // it may exit as soon as its writes fail
+      recordUnexpectedExit();
+      shouldBeRunning = false; // it may exit as soon as its writes fail
       ownDisk.get().losePower();
       kill();
       return;
     }
-    if (disk.isEmpty() && state() == State.RUNNING) {
-      disk = saboteur().report().disk();
+    if (diskKind.isEmpty() && state() == State.RUNNING) {
+      diskKind = saboteur().report().disk();
     }
-    if (disk.isEmpty() || disk.equals("real")) {
+    if (diskKind.isEmpty() || diskKind.equals("real")) {
       throw new FaultNotInjected(
           name() + " cannot simulate a power loss, because its disk keeps all writes");
     }
@@ -330,7 +343,7 @@ public class HostNode implements ServerNode {
       losePower();
       return;
     }
-    pause(); // so that its files do not change between their copy and the loss
+    pause(); // so that its files do not change between being copied and the power loss
     ownDisk.get().rememberFiles();
     losePower();
     ownDisk.get().tear();
@@ -339,9 +352,9 @@ public class HostNode implements ServerNode {
   /**
    * Asks the running node what a kill leaves on its disk; a paused or dead node cannot answer that.
    */
-  public String learnDisk() throws FaultNotInjected {
-    disk = saboteur().report().disk();
-    return disk;
+  public String queryDiskKind() throws FaultNotInjected {
+    diskKind = saboteur().report().disk();
+    return diskKind;
   }
 
   @Override
@@ -352,23 +365,23 @@ public class HostNode implements ServerNode {
 
   @Override
   public Optional<DiskUse> diskUse() throws FaultNotInjected {
-    return ownDisk.isPresent() ? Optional.of(ownDisk.get().use()) : Optional.empty();
+    return ownDisk.isPresent() ? Optional.of(ownDisk.get().measureDiskUse()) : Optional.empty();
   }
 
   public Optional<LoopDiskSaboteur> ownDisk() {
     return ownDisk;
   }
 
-  private void require(String wanted, Polling.Condition<FaultNotInjected> condition)
+  private void awaitState(String expectedState, Polling.Condition<FaultNotInjected> condition)
       throws FaultNotInjected {
-    if (!Polling.until(LIMIT, condition)) {
+    if (!Polling.until(STATE_CHANGE_TIMEOUT, condition)) {
       throw new FaultNotInjected(
           "%s is still %s, not %s, after %d s"
-              .formatted(name(), state(), wanted, LIMIT.toSeconds()));
+              .formatted(name(), state(), expectedState, STATE_CHANGE_TIMEOUT.toSeconds()));
     }
   }
 
-  private void requireGone() throws FaultNotInjected {
-    require("down", process::hasEnded);
+  private void awaitExit() throws FaultNotInjected {
+    awaitState("down", process::hasEnded);
   }
 }

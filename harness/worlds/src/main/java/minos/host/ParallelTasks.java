@@ -11,20 +11,20 @@ public final class ParallelTasks {
 
   /** Work that may throw one kind of exception. */
   public interface Work<T, R, E extends Exception> {
-    R on(T thing) throws E;
+    R apply(T item) throws E;
   }
 
   /**
    * Performs the task on every item, even if it fails on some.
    *
-   * @return results in the order of the things
+   * @return the results, in the order of the items
    * @throws E the first failure in that order
    */
-  public static <T, R, E extends Exception> List<R> each(
-      List<T> things, Class<E> failure, Work<T, R, E> work) throws E {
+  public static <T, R, E extends Exception> List<R> map(
+      List<T> items, Class<E> exceptionType, Work<T, R, E> work) throws E {
     List<FutureTask<R>> tasks = new ArrayList<>();
-    for (T thing : things) {
-      FutureTask<R> task = new FutureTask<>(() -> work.on(thing));
+    for (T item : items) {
+      FutureTask<R> task = new FutureTask<>(() -> work.apply(item));
       tasks.add(task);
       // Not virtual threads, because Docker's client blocks inside monitors.
       Thread.ofPlatform().daemon().name("minos-host").start(task);
@@ -43,8 +43,8 @@ public final class ParallelTasks {
     }
     if (!failures.isEmpty()) {
       Throwable first = failures.getFirst();
-      if (failure.isInstance(first)) {
-        throw failure.cast(first);
+      if (exceptionType.isInstance(first)) {
+        throw exceptionType.cast(first);
       }
       throw new IllegalStateException(first.getMessage(), first);
     }
@@ -53,18 +53,18 @@ public final class ParallelTasks {
 
   /** Work without a result. */
   public interface Action<T, E extends Exception> {
-    void on(T thing) throws E;
+    void apply(T item) throws E;
   }
 
-  /** Like {@link #each}, for work without a result. */
+  /** Like {@link #map}, for work without a result. */
   public static <T, E extends Exception> void forEach(
-      List<T> things, Class<E> failure, Action<T, E> action) throws E {
-    each(
-        things,
-        failure,
-        thing -> {
-          action.on(thing);
-          return thing;
+      List<T> items, Class<E> exceptionType, Action<T, E> action) throws E {
+    map(
+        items,
+        exceptionType,
+        item -> {
+          action.apply(item);
+          return item;
         });
   }
 }

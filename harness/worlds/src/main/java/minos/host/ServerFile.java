@@ -6,10 +6,10 @@ import java.nio.file.Path;
 import java.util.List;
 
 /**
- * A file that a server gets before it starts, unless it has had it before. The server may change
+ * A file that a server gets before it starts, unless it already has the file. The server may change
  * it.
  *
- * @param path as the server sees it
+ * @param path the path as the server sees it
  */
 public record ServerFile(Path path, Content content, boolean isExecutable) {
   /** Provides the bytes of a file. */
@@ -17,7 +17,10 @@ public record ServerFile(Path path, Content content, boolean isExecutable) {
     byte[] read() throws IOException;
   }
 
-  /** Copies of the files below {@code source}, below {@code target}. */
+  /**
+   * Describes copies of files under {@code source}, at the same relative paths under {@code
+   * target}.
+   */
   public static List<ServerFile> copies(List<Path> files, Path source, Path target) {
     return files.stream()
         .map(file ->

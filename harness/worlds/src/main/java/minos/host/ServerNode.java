@@ -6,19 +6,20 @@ import minos.cluster.Node;
 /** A node that is a real server, in any world. */
 public interface ServerNode extends Node {
   /**
-   * Sets whether it counts as {@link State#LOST} while it is down, so that no fault and no healing
-   * starts it.
+   * Sets whether the node counts as {@link State#LOST} while it is down, so that neither a fault
+   * nor healing starts it.
    */
   void keepDown(boolean down);
 
-  /** Lets it end with the exit code 0, as a job does; it is then {@link State#LOST}. */
+  /** Allows the server to exit with code 0, as a job does; the node is then {@link State#LOST}. */
   void allowToFinish();
 
   /**
-   * Tells which of its own exits are no failure, such as that after it has lost its quorum.
+   * Declares which of the server's own exits are not failures, such as an exit after losing its
+   * quorum.
    *
-   * @param pattern is searched in the description of an exit, which has its code and the last
-   *     output
+   * @param pattern is searched for in the description of an exit, which contains the exit code and
+   *     the last output
    */
   void expectExits(Pattern pattern);
 }

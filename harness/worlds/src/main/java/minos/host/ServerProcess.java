@@ -6,7 +6,8 @@ import minos.cluster.FaultNotInjected;
 import minos.cluster.Node;
 
 /**
- * The process of a server with its descendants. {@link HostNode} waits for what these calls cause.
+ * The process of a server with its descendants. {@link HostNode} waits for these calls to take
+ * effect.
  */
 public interface ServerProcess {
   /** The signals of faults. TERM goes only to the first process, which ends the others itself. */
@@ -27,13 +28,13 @@ public interface ServerProcess {
   /** The state according to the operating system; never LOST. */
   Node.State state() throws FaultNotInjected;
 
-  /** Whether it has ended so completely that it can be started again. */
+  /** Whether the server has fully exited, so that it can be started again. */
   default boolean hasEnded() throws FaultNotInjected {
     return state().isGone();
   }
 
   /** How it ended: {@code exited with code 1}. */
-  String fate();
+  String exitDescription();
 
   /** When it ended, by {@link minos.time.RealTime#systemNanos}; empty if that is unknown. */
   default OptionalLong exitNanos() {

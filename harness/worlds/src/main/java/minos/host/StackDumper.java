@@ -18,8 +18,8 @@ import minos.time.Polling;
  * Gets the stacks of a server: from its runtime, which prints them on a signal, or else from gdb.
  */
 public final class StackDumper {
-  private static final Duration PRINT_LIMIT = Duration.ofSeconds(3);
-  private static final Duration QUIET = Duration.ofMillis(300);
+  private static final Duration DUMP_TIMEOUT = Duration.ofSeconds(3);
+  private static final Duration QUIET_PERIOD = Duration.ofMillis(300);
   private static final int PROCESSES_MAX = 8;
   private static final Pattern WRAPPER =
       Pattern.compile("(ba|da|a|z)?sh|busybox|go|cargo|tee|sleep|tini|docker-init");
@@ -27,9 +27,9 @@ public final class StackDumper {
   private StackDumper() {}
 
   /**
-   * Dumps processes of this machine; that ends those in Go and Node.js.
+   * Dumps the stacks of local processes; Go and Node.js processes exit as a result.
    *
-   * @param output all that they have printed from now on
+   * @param output supplies everything that the processes have printed since this call
    */
   public static String dump(List<Long> processes, Supplier<String> output) {
     StringBuilder fromGdb = new StringBuilder();
@@ -43,18 +43,18 @@ public final class StackDumper {
       if (signal.isPresent()) {
         hasSignalled |=
             LocalProgram.of("kill", "-" + signal.get(), String.valueOf(process))
-                .run(PRINT_LIMIT)
+                .run(DUMP_TIMEOUT)
                 .succeeded();
       } else {
         fromGdb.append("\n\n").append(Gdb.threadsOf(process));
       }
     }
-    return ((hasSignalled ? await(output) : "") + fromGdb).strip();
+    return ((hasSignalled ? awaitStableOutput(output) : "") + fromGdb).strip();
   }
 
   /**
-   * Dumps a server on a host. If its processes are on another machine, only Java and Go give
-   * stacks.
+   * Dumps the stacks of a server on a host. If its processes are on another machine, only Java and
+   * Go yield stacks.
    */
   static String dump(ServerProcess server, List<Long> localProcesses) throws FaultNotInjected {
     String before = server.recentOutput();
@@ -69,17 +69,17 @@ public final class StackDumper {
       return dump(localProcesses, output);
     }
     server.signal(ServerProcess.Signal.QUIT);
-    return await(output);
+    return awaitStableOutput(output);
   }
 
   /** Waits until an output has begun and stopped growing. */
-  private static String await(Supplier<String> output) {
+  private static String awaitStableOutput(Supplier<String> output) {
     boolean unused =
         Polling.until(
-            PRINT_LIMIT,
+            DUMP_TIMEOUT,
             () -> {
               int before = output.get().length();
-              Polling.pause(QUIET);
+              Polling.pause(QUIET_PERIOD);
               return before > 0 && output.get().length() == before;
             });
     return output.get();
@@ -100,7 +100,10 @@ public final class StackDumper {
         : Optional.empty();
   }
 
-  /** Its build id is a note of type 4 and the name Go, near the start of the file. */
+  /**
+   * Whether the program is written in Go, whose build id is an ELF note with type 4 and the name
+   * Go, near the start of the file.
+   */
   private static boolean isGo(long process) {
     try (InputStream program = Files.newInputStream(Path.of("/proc/" + process + "/exe"))) {
       return new String(program.readNBytes(1 << 16), StandardCharsets.ISO_8859_1)

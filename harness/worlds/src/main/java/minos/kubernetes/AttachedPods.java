@@ -16,20 +16,21 @@ import minos.local.UniqueNumber;
 import minos.time.Polling;
 
 /**
- * Finds the pods that somebody else has deployed, and adds an ephemeral container to each. That has
- * its own processes, so that it can heal even if Kubernetes restarts the server.
+ * Finds the pods that somebody else has deployed, and adds an ephemeral container to each. The
+ * container has its own processes, so that it can heal faults even if Kubernetes restarts the
+ * server.
  */
 final class AttachedPods implements PodSource {
   private static final String PREFIX = "minos-";
 
-  /** The container of an earlier run has ended by then, even if that was killed. */
-  private static final Duration EARLIER_RUN_LIMIT = Duration.ofSeconds(15);
+  /** The container of an earlier run ends within this time, even if the run was killed. */
+  private static final Duration EARLIER_RUN_TIMEOUT = Duration.ofSeconds(15);
 
   private final Kubectl kubectl;
   private final String selector;
   private final Set<Capability> faults;
-  private final String tools = PREFIX + UniqueNumber.next();
-  private final Set<String> taken = ConcurrentHashMap.newKeySet();
+  private final String toolsContainer = PREFIX + UniqueNumber.next();
+  private final Set<String> attachedUids = ConcurrentHashMap.newKeySet();
   private Optional<String> deletionObstacle = Optional.empty();
 
   private AttachedPods(Kubectl kubectl, String selector, Set<Capability> faults) {
@@ -39,13 +40,15 @@ final class AttachedPods implements PodSource {
   }
 
   /**
-   * @param namespace empty for that of the context
-   * @param faults that the run may inject into these pods
+   * Selects the pods, and checks that Minos can use them.
+   *
+   * @param namespace empty for the context's namespace
+   * @param faults the faults that the run may inject into these pods
    */
   static AttachedPods select(String namespace, String selector, int count, Set<Capability> faults)
       throws FaultNotInjected {
     Kubectl cluster = Kubectl.current();
-    String usual =
+    String resolvedNamespace =
         namespace.isEmpty()
             ? cluster
                 .run(
@@ -58,18 +61,21 @@ final class AttachedPods implements PodSource {
                 .strip()
             : namespace;
     AttachedPods pods =
-        new AttachedPods(cluster.in(usual.isEmpty() ? "default" : usual), selector, faults);
+        new AttachedPods(
+            cluster.withNamespace(resolvedNamespace.isEmpty() ? "default" : resolvedNamespace),
+            selector,
+            faults);
     boolean deletes = faults.contains(Capability.POD_DELETION);
     KubernetesRights.attached(deletes, pods.disturbsPackets()).require(pods.kubectl);
-    List<PodStatus> found = PodStatus.list(pods.kubectl, selector);
-    if (found.size() != count) {
+    List<PodStatus> matchingPods = PodStatus.list(pods.kubectl, selector);
+    if (matchingPods.size() != count) {
       throw new FaultNotInjected(
           "the selector %s matches %d pods in the namespace %s, not %d; correct 'attach'"
-              .formatted(selector, found.size(), pods.kubectl.namespace(), count));
+              .formatted(selector, matchingPods.size(), pods.kubectl.namespace(), count));
     }
-    for (PodStatus pod : found) {
+    for (PodStatus pod : matchingPods) {
       if (!pod.isUp()) {
-        throw new FaultNotInjected(pod.delay());
+        throw new FaultNotInjected(pod.pendingReason());
       }
       if (pod.json().at("/spec/hostNetwork").asBoolean()) {
         throw new FaultNotInjected(
@@ -79,7 +85,7 @@ final class AttachedPods implements PodSource {
         pods.deletionObstacle = pods.deletionObstacle.or(pod::deletionObstacle);
       }
     }
-    if (!Polling.untilAnswered(EARLIER_RUN_LIMIT, pods::areUnused)) {
+    if (!Polling.untilAnswered(EARLIER_RUN_TIMEOUT, pods::areUnused)) {
       throw new FaultNotInjected(
           "another run of Minos uses the pods of " + selector + "; wait for its end");
     }
@@ -92,7 +98,7 @@ final class AttachedPods implements PodSource {
 
   private boolean areUnused() throws FaultNotInjected {
     return PodStatus.list(kubectl, selector).stream()
-        .flatMap(pod -> pod.running().stream())
+        .flatMap(pod -> pod.runningContainers().stream())
         .noneMatch(name -> name.matches(PREFIX + "\\d{9}"));
   }
 
@@ -101,25 +107,25 @@ final class AttachedPods implements PodSource {
     return kubectl;
   }
 
-  /** After a deletion, waits for the pod that its controller makes; that may have another name. */
+  /** After a deletion, waits for the controller's replacement pod, which may have another name. */
   @Override
   public synchronized List<ReadyPod> provide(List<String> nodes) throws FaultNotInjected {
-    if (!Polling.untilAnswered(START_LIMIT, () -> fresh().size() >= nodes.size())) {
+    if (!Polling.untilAnswered(START_TIMEOUT, () -> unattachedPods().size() >= nodes.size())) {
       throw new FaultNotInjected(
           "no new pod of "
               + selector
               + " is running after "
-              + START_LIMIT.toMinutes()
+              + START_TIMEOUT.toMinutes()
               + " minutes");
     }
-    List<PodStatus> pods = fresh().stream().limit(nodes.size()).toList();
+    List<PodStatus> pods = unattachedPods().stream().limit(nodes.size()).toList();
     for (PodStatus pod : pods) {
       ObjectNode changed = pod.json().deepCopy();
       changed.withObject("metadata").remove("resourceVersion");
       changed
           .withObject("spec")
           .withArray("ephemeralContainers")
-          .add(PodManifests.tools(tools, Pods.toolsImage()));
+          .add(PodManifests.tools(toolsContainer, Pods.toolsImage()));
       kubectl.run(
           changed.toString(),
           "replace",
@@ -127,21 +133,24 @@ final class AttachedPods implements PodSource {
           "/api/v1/namespaces/%s/pods/%s/ephemeralcontainers"
               .formatted(kubectl.namespace(), pod.name()),
           "--filename=-");
-      taken.add(pod.uid());
+      attachedUids.add(pod.uid());
     }
     // A packet for a service leaves a pod with the address of that service.
     List<JsonNode> services = disturbsPackets() ? kubectl.list("services", "") : List.of();
     List<PodStatus> all = services.isEmpty() ? List.of() : PodStatus.list(kubectl, "");
     return awaitRunning(
-            selector, pods.stream().map(PodStatus::name).toList(), List.of(tools), tools::equals)
+            selector,
+            pods.stream().map(PodStatus::name).toList(),
+            List.of(toolsContainer),
+            toolsContainer::equals)
         .stream()
-        .map(pod -> new ReadyPod(pod, tools, pod.ownServices(services, all)))
+        .map(pod -> new ReadyPod(pod, toolsContainer, pod.exclusiveServiceAddresses(services, all)))
         .toList();
   }
 
-  private List<PodStatus> fresh() throws FaultNotInjected {
+  private List<PodStatus> unattachedPods() throws FaultNotInjected {
     return PodStatus.list(kubectl, selector).stream()
-        .filter(pod -> pod.isUp() && !taken.contains(pod.uid()))
+        .filter(pod -> pod.isUp() && !attachedUids.contains(pod.uid()))
         .sorted(
             Comparator.comparingInt((PodStatus pod) -> pod.name().length())
                 .thenComparing(PodStatus::name))

@@ -13,16 +13,17 @@ import minos.local.CommandResult;
 import minos.local.LocalProgram;
 
 /**
- * The kubectl of the user, for one namespace.
+ * Runs the user's kubectl in one namespace.
  *
- * @param context fixed when a run begins, since the user may switch to another; empty in a pod
- * @param namespace empty for that of the context
+ * @param context the context at the start of the run, since the user may switch to another; empty
+ *     in a pod
+ * @param namespace empty for the context's namespace
  */
 public record Kubectl(String context, String namespace) {
-  private static final Duration LIMIT = Duration.ofSeconds(15);
+  private static final Duration COMMAND_TIMEOUT = Duration.ofSeconds(15);
 
-  /** Why it cannot be used, in one line; empty if its cluster answers. */
-  public static Optional<String> unavailable() {
+  /** Why kubectl cannot be used, in one line; empty if the cluster answers. */
+  public static Optional<String> unavailableReason() {
     if (LocalProgram.find("kubectl").isEmpty()) {
       return Optional.of("there is no kubectl on the PATH; install it");
     }
@@ -35,34 +36,35 @@ public record Kubectl(String context, String namespace) {
   }
 
   public static Kubectl current() {
-    CommandResult named = LocalProgram.of("kubectl", "config", "current-context").run(LIMIT);
-    return new Kubectl(named.succeeded() ? named.output().strip() : "", "");
+    CommandResult result =
+        LocalProgram.of("kubectl", "config", "current-context").run(COMMAND_TIMEOUT);
+    return new Kubectl(result.succeeded() ? result.output().strip() : "", "");
   }
 
-  public Kubectl in(String other) {
+  public Kubectl withNamespace(String other) {
     return new Kubectl(context, other);
   }
 
-  public LocalProgram program(String... words) {
+  public LocalProgram program(String... arguments) {
     return LocalProgram.of("kubectl")
-        .and(context.isEmpty() ? List.of() : List.of("--context", context))
-        .and(namespace.isEmpty() ? List.of() : List.of("--namespace", namespace))
-        .and(words)
+        .withArguments(context.isEmpty() ? List.of() : List.of("--context", context))
+        .withArguments(namespace.isEmpty() ? List.of() : List.of("--namespace", namespace))
+        .withArguments(arguments)
         .detached();
   }
 
   /** Runs a command that must succeed, and returns its output with its warnings. */
-  public String run(String input, String... words) throws FaultNotInjected {
-    CommandResult result = program(words).run(LIMIT, input);
+  public String run(String input, String... arguments) throws FaultNotInjected {
+    CommandResult result = program(arguments).run(COMMAND_TIMEOUT, input);
     if (!result.succeeded()) {
-      String said =
+      String lastLine =
           result
               .output()
               .strip()
               .lines()
               .reduce((first, second) -> second)
-              .orElse("no answer within " + LIMIT.toSeconds() + " s");
-      throw new FaultNotInjected("kubectl " + words[0] + ": " + said);
+              .orElse("no answer within " + COMMAND_TIMEOUT.toSeconds() + " s");
+      throw new FaultNotInjected("kubectl " + arguments[0] + ": " + lastLine);
     }
     return result.output();
   }
@@ -71,7 +73,7 @@ public record Kubectl(String context, String namespace) {
   public List<JsonNode> list(String kind, String selector) throws FaultNotInjected {
     String printed = run("", "get", kind, "--selector=" + selector, "--output=json");
     try {
-      // Warnings precede it.
+      // Warnings precede the JSON.
       return JsonTrees.parse(printed.substring(Math.max(0, printed.indexOf("{\n"))))
           .path("items")
           .valueStream()

@@ -11,12 +11,12 @@ import java.util.stream.Stream;
 import minos.cluster.FaultNotInjected;
 
 /**
- * What Minos must be allowed to do.
+ * The RBAC permissions that Minos needs.
  *
- * @param verbs by resource, such as {@code pods/exec} or {@code jobs.batch}
+ * @param verbs the verbs for each resource, such as {@code pods/exec} or {@code jobs.batch}
  */
 public record KubernetesRights(Map<String, List<String>> verbs) {
-  private static final List<String> STREAM = List.of("create", "get");
+  private static final List<String> STREAMING_VERBS = List.of("create", "get");
 
   /** For clusters in namespaces of their own. */
   public static final KubernetesRights OWN_PODS =
@@ -33,13 +33,13 @@ public record KubernetesRights(Map<String, List<String>> verbs) {
               "pods",
               List.of("create", "delete", "get", "list"),
               "pods/exec",
-              STREAM,
+              STREAMING_VERBS,
               "pods/portforward",
-              STREAM));
+              STREAMING_VERBS));
 
   /**
-   * For a job; its pods get {@link #OWN_PODS} if they run clusters, which only those may grant who
-   * have them.
+   * The permissions to start a job. If its pods run clusters they need {@link #OWN_PODS}, and users
+   * can grant only permissions that they have.
    */
   static KubernetesRights job(boolean runsClusters) {
     Map<String, List<String>> verbs =
@@ -52,7 +52,7 @@ public record KubernetesRights(Map<String, List<String>> verbs) {
                     "pods",
                     List.of("get", "list"),
                     "pods/exec",
-                    STREAM));
+                    STREAMING_VERBS));
     verbs.putAll(
         Map.of(
             "namespaces",
@@ -91,9 +91,9 @@ public record KubernetesRights(Map<String, List<String>> verbs) {
                 "pods/ephemeralcontainers",
                 List.of("update"),
                 "pods/exec",
-                STREAM,
+                STREAMING_VERBS,
                 "pods/portforward",
-                STREAM));
+                STREAMING_VERBS));
     if (listsServices) {
       verbs.put("services", List.of("list"));
     }
@@ -101,11 +101,11 @@ public record KubernetesRights(Map<String, List<String>> verbs) {
   }
 
   /**
-   * Asks for all in one call.
+   * Checks all permissions in one call.
    *
-   * @param kubectl without a namespace to ask for all of them
-   * @throws FaultNotInjected with those that are missing, and the command that makes a role with
-   *     all
+   * @param kubectl without a namespace, the check covers all namespaces
+   * @throws FaultNotInjected naming the missing permissions, and the command that creates a
+   *     sufficient role
    */
   public void require(Kubectl kubectl) throws FaultNotInjected {
     List<String> names = new ArrayList<>();

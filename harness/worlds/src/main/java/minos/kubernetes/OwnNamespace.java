@@ -12,10 +12,16 @@ import minos.log.MinosLog;
 
 /** A namespace that Minos makes for one run, and removes afterwards. */
 public record OwnNamespace(Kubectl kubectl) implements AutoCloseable {
-  /** Pods are refused until their account exists, and the default one comes a moment later. */
+  /**
+   * Pods are refused until their service account exists, and the default account is created with a
+   * delay.
+   */
   public static final String ACCOUNT = "minos";
 
-  /** In the pods of a job, {@code name/id} of its namespace; those that they make go with it. */
+  /**
+   * Set in the pods of a job to the {@code name/id} of the job's namespace; namespaces that these
+   * pods create are deleted with it.
+   */
   static final String PARENT_VARIABLE = "MINOS_PARENT_NAMESPACE";
 
   private static final MinosLog LOG = MinosLog.of(OwnNamespace.class);
@@ -34,7 +40,7 @@ public record OwnNamespace(Kubectl kubectl) implements AutoCloseable {
     ObjectNode account = Kubectl.object("v1", "ServiceAccount");
     account.putObject("metadata").put("name", ACCOUNT).put("namespace", name);
     cluster.create(List.of(namespace, account));
-    return new OwnNamespace(cluster.in(name));
+    return new OwnNamespace(cluster.withNamespace(name));
   }
 
   /** The value for {@link #PARENT_VARIABLE} and {@link #owners}. */
@@ -46,7 +52,10 @@ public record OwnNamespace(Kubectl kubectl) implements AutoCloseable {
             .strip();
   }
 
-  /** Makes Kubernetes remove an object with a namespace; none for an empty reference. */
+  /**
+   * The owner references that make Kubernetes delete an object together with a namespace; none for
+   * an empty reference.
+   */
   static List<Object> owners(String reference) {
     String[] parts = reference.split("/", 2);
     return parts.length < 2
@@ -55,11 +64,12 @@ public record OwnNamespace(Kubectl kubectl) implements AutoCloseable {
   }
 
   /**
-   * Removes the namespaces of processes of this machine that have ended; returns a line for each.
+   * Removes the namespaces left by local Minos processes that have ended; returns a message for
+   * each.
    */
   public static List<String> removeLeftovers() {
     Kubectl cluster = Kubectl.current();
-    List<String> done = new ArrayList<>();
+    List<String> messages = new ArrayList<>();
     try {
       for (JsonNode namespace : cluster.list("namespaces", MANAGED_BY + "=minos")) {
         JsonNode metadata = namespace.path("metadata");
@@ -67,14 +77,14 @@ public record OwnNamespace(Kubectl kubectl) implements AutoCloseable {
             && OwnerProcess.parse(metadata.path("annotations").path(OWNER).asText())
                 .filter(OwnerProcess::isGone)
                 .isPresent()) {
-          new OwnNamespace(cluster.in(metadata.path("name").asText())).close();
-          done.add("removed the namespace of a killed run: " + metadata.path("name").asText());
+          new OwnNamespace(cluster.withNamespace(metadata.path("name").asText())).close();
+          messages.add("removed the namespace of a killed run: " + metadata.path("name").asText());
         }
       }
     } catch (FaultNotInjected e) {
-      // The start of the run names the right that is missing.
+      // The missing permission is reported when the run starts.
     }
-    return done;
+    return messages;
   }
 
   @Override

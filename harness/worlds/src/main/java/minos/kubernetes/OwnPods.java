@@ -12,8 +12,8 @@ import minos.cluster.FaultNotInjected;
 /**
  * Creates pods in a namespace of its own.
  *
- * @param specs by node
- * @param storageClass the default one; without it, no volume outlives a pod
+ * @param specs the pod specification of each node
+ * @param storageClass the default storage class; without it, no volume outlives a pod
  */
 record OwnPods(OwnNamespace namespace, Map<String, PodSpec> specs, Optional<JsonNode> storageClass)
     implements PodSource {
@@ -61,9 +61,13 @@ record OwnPods(OwnNamespace namespace, Map<String, PodSpec> specs, Optional<Json
                         Pods.toolsImage(),
                         storageClass.isPresent()))
                 .toList());
-    return awaitRunning("", nodes, List.of(PodManifests.SERVER, PodManifests.TOOLS), any -> true)
+    return awaitRunning(
+            "",
+            nodes,
+            List.of(PodManifests.SERVER_CONTAINER, PodManifests.TOOLS_CONTAINER),
+            any -> true)
         .stream()
-        .map(pod -> new ReadyPod(pod, PodManifests.TOOLS, List.of()))
+        .map(pod -> new ReadyPod(pod, PodManifests.TOOLS_CONTAINER, List.of()))
         .toList();
   }
 

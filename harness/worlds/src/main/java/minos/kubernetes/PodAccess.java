@@ -9,7 +9,7 @@ import minos.local.CommandResult;
 import minos.local.LocalProgram;
 import minos.local.ShellText;
 
-/** The way to the current pod of a node. */
+/** Runs commands in the current pod of a node. */
 final class PodAccess implements RemoteAccess {
   private final Kubectl kubectl;
   private volatile String pod = "";
@@ -20,9 +20,11 @@ final class PodAccess implements RemoteAccess {
   }
 
   /**
-   * @param toolsContainer the one in which Minos runs its scripts
+   * Directs all further commands to a pod.
+   *
+   * @param toolsContainer the container in which Minos runs its scripts
    */
-  void use(String name, String toolsContainer) {
+  void setPod(String name, String toolsContainer) {
     pod = name;
     tools = toolsContainer;
   }
@@ -37,10 +39,11 @@ final class PodAccess implements RemoteAccess {
         "exec", "--stdin", pod, "--container", tools, "--", "bash", "-c", script);
   }
 
-  /** In the first container, or the one that the pod names as its default. */
+  /** Runs the command in the pod's default container, or else in its first container. */
   @Override
   public CommandResult runBesideServer(Duration limit, List<String> words) {
-    CommandResult result = kubectl.program("exec", "--quiet", pod, "--").and(words).run(limit);
+    CommandResult result =
+        kubectl.program("exec", "--quiet", pod, "--").withArguments(words).run(limit);
     return result.exit() == 1 && result.output().contains("executable file not found")
         ? new CommandResult(CommandResult.NOT_FOUND, result.output())
         : result;
@@ -54,7 +57,7 @@ final class PodAccess implements RemoteAccess {
   @Override
   public String pathOf(Path file) {
     return "\"$(bash %1$s/node resolve /proc/$(<%1$s/supervisor)/root %2$s)\""
-        .formatted(PodManifests.RUN_FOLDER, ShellText.word(file.toString()));
+        .formatted(PodManifests.RUN_FOLDER, ShellText.quote(file.toString()));
   }
 
   LocalProgram portForward() {

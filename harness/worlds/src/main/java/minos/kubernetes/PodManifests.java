@@ -10,33 +10,42 @@ import java.util.stream.Stream;
 import minos.host.clock.ServerClocks;
 import minos.json.JsonTrees;
 
-/** The objects that Minos gives to Kubernetes. Pure. */
+/** Builds the Kubernetes manifests of pods and volume claims. Pure. */
 final class PodManifests {
-  static final String SERVER = "server";
-  static final String TOOLS = "tools";
+  static final String SERVER_CONTAINER = "server";
+  static final String TOOLS_CONTAINER = "tools";
 
-  /** On a volume that both containers have; an ephemeral container has it in its own files. */
+  /**
+   * A folder on a volume that both containers mount; in an ephemeral container, it is in the
+   * container's own file system.
+   */
   static final String RUN_FOLDER = "/minos/run";
 
-  /** Runs a program of the tools in any image, also one without a C library. */
+  /**
+   * A command prefix that runs a program from the tools image in any image, even without a C
+   * library.
+   */
   private static final List<String> LOADER =
       List.of("/minos/bin/ld.so", "--library-path", "/minos/bin/lib");
 
-  private static final String PREPARE =
+  private static final String PREPARE_SCRIPT =
       "cp -r %s /minos/bin && cp /usr/bin/setsid /minos/bin && mkdir -m 777 %s && mkfifo -m 666 %2$s/starts && chmod 777 /minos /data/*"
           .formatted(ServerClocks.FOLDER, RUN_FOLDER);
 
   /**
-   * The container of the server outlives it, since Kubernetes would restart it when it sees fit.
+   * Keeps the container alive when the server exits; otherwise Kubernetes would decide when the
+   * server restarts.
    */
-  private static final String SUPERVISE =
+  private static final String SUPERVISOR_SCRIPT =
       """
       echo $$ >%1$s/supervisor
       while :; do read -r _ <%1$s/starts && { %2$s /minos/bin/setsid %2$s /minos/bin/sh %1$s/launch & }; done
       """
           .formatted(RUN_FOLDER, String.join(" ", LOADER));
 
-  /** Ends after the guard, or if none has come in five minutes. */
+  /**
+   * A script that exits when the guard has ended, or if no guard has started within five minutes.
+   */
   private static final String AWAIT_GUARD =
       "for _ in {1..300}; do [ -e %1$s.lock ] && break; sleep 1; done; sleep 1; flock %1$s.lock sleep 1"
           .formatted(RUN_FOLDER);
@@ -54,16 +63,19 @@ final class PodManifests {
   }
 
   /**
+   * Builds the manifest of a server's pod.
+   *
    * @param hasClaim whether its data is on the volume of {@link #claim}
    */
   static Object pod(PodSpec spec, String toolsImage, boolean hasClaim) {
-    Map<String, Object> shared = Map.of("name", "minos", "mountPath", "/minos");
+    Map<String, Object> sharedMount = Map.of("name", "minos", "mountPath", "/minos");
     ObjectNode server =
         container(
-            SERVER,
+            SERVER_CONTAINER,
             spec.image(),
-            Stream.concat(LOADER.stream(), Stream.of("/minos/bin/sh", "-c", SUPERVISE)).toList());
-    ArrayNode mounts = server.putArray("volumeMounts").addPOJO(shared);
+            Stream.concat(LOADER.stream(), Stream.of("/minos/bin/sh", "-c", SUPERVISOR_SCRIPT))
+                .toList());
+    ArrayNode mounts = server.putArray("volumeMounts").addPOJO(sharedMount);
     spec.data()
         .forEach(folder ->
             mounts
@@ -86,8 +98,9 @@ final class PodManifests {
         container(
                 "prepare",
                 toolsImage,
-                List.of("sh", "-c", "mkdir -p " + folders + " && " + PREPARE))
-            .putPOJO("volumeMounts", List.of(shared, Map.of("name", "data", "mountPath", "/data")));
+                List.of("sh", "-c", "mkdir -p " + folders + " && " + PREPARE_SCRIPT))
+            .putPOJO(
+                "volumeMounts", List.of(sharedMount, Map.of("name", "data", "mountPath", "/data")));
     ObjectNode pod =
         JsonTrees.object()
             .put("restartPolicy", "Never")
@@ -99,7 +112,10 @@ final class PodManifests {
             .putPOJO("initContainers", List.of(prepare))
             .putPOJO(
                 "containers",
-                List.of(server, tools(TOOLS, toolsImage).putPOJO("volumeMounts", List.of(shared))))
+                List.of(
+                    server,
+                    tools(TOOLS_CONTAINER, toolsImage)
+                        .putPOJO("volumeMounts", List.of(sharedMount))))
             .putPOJO(
                 "volumes",
                 List.of(
@@ -116,7 +132,10 @@ final class PodManifests {
         .set("spec", pod);
   }
 
-  /** SYS_PTRACE lets it see the files and sockets of a server with another user. */
+  /**
+   * The tools container. SYS_PTRACE lets it see the files and sockets of a server that runs as
+   * another user.
+   */
   static ObjectNode tools(String name, String image) {
     return container(name, image, List.of("bash", "-c", AWAIT_GUARD))
         .putPOJO(
@@ -130,7 +149,7 @@ final class PodManifests {
                 Map.of("add", List.of("NET_ADMIN", "NET_RAW", "SYS_PTRACE"))));
   }
 
-  /** Doubles dollar signs, which Kubernetes takes for its variables. */
+  /** Doubles dollar signs, which Kubernetes would otherwise expand as variables. */
   private static ObjectNode container(String name, String image, List<String> command) {
     return JsonTrees.object()
         .put("name", name)

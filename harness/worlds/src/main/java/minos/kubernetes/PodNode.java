@@ -15,33 +15,34 @@ import minos.time.Polling;
 
 /** A node in a pod, which may be deleted. */
 public final class PodNode extends RemoteNode {
-  private static final Duration DELETION_LIMIT = Duration.ofMinutes(2);
+  private static final Duration DELETION_TIMEOUT = Duration.ofMinutes(2);
 
   private final PodSource source;
   private final PodAccess access;
   private final PortForward forward;
-  private volatile Move onMove = () -> {};
+  private volatile NewPodListener onNewPod = () -> {};
   private String uid = "";
 
-  /** Called when it has a new pod, before its server starts there. */
-  interface Move {
-    void done() throws FaultNotInjected;
+  /** Called when the node has a new pod, before its server starts there. */
+  interface NewPodListener {
+    void afterNewPod() throws FaultNotInjected;
   }
 
-  PodNode(String name, PodSource source, List<Integer> ports, Path local) throws IOException {
-    this(name, source, new PodAccess(source.kubectl()), ports, local);
+  PodNode(String name, PodSource source, List<Integer> ports, Path localFolder) throws IOException {
+    this(name, source, new PodAccess(source.kubectl()), ports, localFolder);
   }
 
-  private PodNode(String name, PodSource source, PodAccess access, List<Integer> ports, Path local)
+  private PodNode(
+      String name, PodSource source, PodAccess access, List<Integer> ports, Path localFolder)
       throws IOException {
-    super(new RemoteHost(name, PodManifests.RUN_FOLDER, access), local);
+    super(new RemoteHost(name, PodManifests.RUN_FOLDER, access), localFolder);
     this.source = source;
     this.access = access;
     this.forward = new PortForward(access, host(), ports);
   }
 
-  void onMove(Move listener) {
-    onMove = listener;
+  void onNewPod(NewPodListener listener) {
+    onNewPod = listener;
   }
 
   String pod() {
@@ -52,31 +53,34 @@ public final class PodNode extends RemoteNode {
     return forward.address(port);
   }
 
-  /** Clients come through a forwarded port, and so from the pod itself. */
-  synchronized void enter(PodSource.ReadyPod pod) throws FaultNotInjected {
+  /**
+   * Connects this node to a pod. Clients use a forwarded port, so their source address is the pod's
+   * own.
+   */
+  synchronized void connectToPod(PodSource.ReadyPod pod) throws FaultNotInjected {
     uid = pod.status().uid();
-    access.use(pod.status().name(), pod.tools());
+    access.setPod(pod.status().name(), pod.toolsContainer());
     connect(
         new RemoteHost.Addresses(
             Stream.concat(Stream.of(pod.status().address()), pod.services().stream()).toList(),
             pod.status().address(),
             OptionalInt.empty()));
-    forward.enterPod();
+    forward.startPodForwarders();
   }
 
   @Override
   public synchronized void kill() throws FaultNotInjected {
     super.kill();
-    forward.interrupt();
+    forward.closePorts();
   }
 
   @Override
   public synchronized void stop() throws FaultNotInjected {
     super.stop();
-    forward.interrupt();
+    forward.closePorts();
   }
 
-  /** Proven by its id, which no pod has any more. */
+  /** Deletes the pod, and waits until no pod has its UID. */
   @Override
   public synchronized void deletePod() throws FaultNotInjected {
     if (isAttached()) {
@@ -86,24 +90,24 @@ public final class PodNode extends RemoteNode {
     }
     source.kubectl().run("", "delete", "pod", access.pod(), "--wait=false");
     if (!Polling.untilAnswered(
-        DELETION_LIMIT,
+        DELETION_TIMEOUT,
         () ->
             PodStatus.list(source.kubectl(), "").stream()
                 .noneMatch(pod -> pod.uid().equals(uid)))) {
       throw new FaultNotInjected(
-          "pod " + pod() + " still exists after " + DELETION_LIMIT.toMinutes() + " minutes");
+          "pod " + pod() + " still exists after " + DELETION_TIMEOUT.toMinutes() + " minutes");
     }
-    host().forget();
-    forward.interrupt();
+    host().disconnect();
+    forward.closePorts();
   }
 
   @Override
   public synchronized void start() throws FaultNotInjected {
     if (!host().isConnected()) {
-      enter(source.provide(List.of(name())).getFirst());
-      onMove.done();
+      connectToPod(source.provide(List.of(name())).getFirst());
+      onNewPod.afterNewPod();
       if (isAttached()) {
-        hasReturned();
+        onExternalRestart();
       }
     }
     super.start();

@@ -13,17 +13,22 @@ import minos.time.Polling;
 /** Provides the pods of a cluster. */
 interface PodSource extends AutoCloseable {
   /** Long enough to pull a large image. */
-  Duration START_LIMIT = Duration.ofMinutes(5);
+  Duration START_TIMEOUT = Duration.ofMinutes(5);
 
   /**
-   * @param tools its running container in which Minos runs its scripts
-   * @param services the cluster addresses of the services that lead only to it
+   * A pod that is ready for use.
+   *
+   * @param toolsContainer the running container in which Minos runs its scripts
+   * @param services the cluster addresses of the services that select only this pod
    */
-  record ReadyPod(PodStatus status, String tools, List<String> services) {}
+  record ReadyPod(PodStatus status, String toolsContainer, List<String> services) {}
 
   Kubectl kubectl();
 
-  /** The pods of some nodes that have none, in the same order. */
+  /**
+   * Provides a pod for each of these nodes, which have no pod now; returns the pods in the same
+   * order.
+   */
   List<ReadyPod> provide(List<String> nodes) throws FaultNotInjected;
 
   /** Why no pod can be deleted; empty if one can. */
@@ -36,36 +41,39 @@ interface PodSource extends AutoCloseable {
 
   /** Waits until these containers run in these pods, and returns the pods in the same order. */
   default List<PodStatus> awaitRunning(
-      String selector, List<String> pods, List<String> containers, Predicate<String> mayFail)
+      String selector,
+      List<String> pods,
+      List<String> containers,
+      Predicate<String> isCheckedContainer)
       throws FaultNotInjected {
     Map<String, PodStatus> seen = new HashMap<>();
-    Predicate<String> isLate =
+    Predicate<String> isPending =
         name ->
             !seen.containsKey(name)
                 || !seen.get(name).isUp()
-                || !seen.get(name).running().containsAll(containers);
+                || !seen.get(name).runningContainers().containsAll(containers);
     boolean areUp =
         Polling.untilAnswered(
-            START_LIMIT,
+            START_TIMEOUT,
             () -> {
               for (PodStatus pod : PodStatus.list(kubectl(), selector)) {
                 seen.put(pod.name(), pod);
                 Optional<String> failure =
-                    pod.failure(mayFail).filter(any -> pods.contains(pod.name()));
+                    pod.failure(isCheckedContainer).filter(any -> pods.contains(pod.name()));
                 if (failure.isPresent()) {
                   throw new FaultNotInjected(failure.get());
                 }
               }
-              return pods.stream().noneMatch(isLate);
+              return pods.stream().noneMatch(isPending);
             });
     if (!areUp) {
-      String late = pods.stream().filter(isLate).findFirst().orElseThrow();
+      String pendingPod = pods.stream().filter(isPending).findFirst().orElseThrow();
       throw new FaultNotInjected(
-          Optional.ofNullable(seen.get(late))
-                  .map(PodStatus::delay)
-                  .orElse("pod " + late + " is gone")
+          Optional.ofNullable(seen.get(pendingPod))
+                  .map(PodStatus::pendingReason)
+                  .orElse("pod " + pendingPod + " is gone")
               + ", after "
-              + START_LIMIT.toMinutes()
+              + START_TIMEOUT.toMinutes()
               + " minutes");
     }
     return pods.stream().map(name -> Objects.requireNonNull(seen.get(name))).toList();

@@ -5,11 +5,11 @@ import java.util.List;
 /**
  * The pod of one server.
  *
- * @param ports that clients may need
+ * @param ports the ports that clients may need
  * @param data folders that are kept on a volume
- * @param hostNames under which the others find it, besides the name of its node
- * @param user {@code 1000} or {@code 1000:1000}; empty for that of the image
- * @param workingFolder empty for that of the image
+ * @param hostNames the names by which other pods reach it, besides the node name
+ * @param user {@code 1000} or {@code 1000:1000}; empty for the image's default
+ * @param workingFolder empty for the image's default
  */
 public record PodSpec(
     String node,

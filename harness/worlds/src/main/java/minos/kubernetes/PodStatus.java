@@ -14,7 +14,7 @@ public record PodStatus(JsonNode json) {
       Set.of("ErrImagePull", "ImagePullBackOff", "InvalidImageName", "ErrImageNeverPull");
   private static final Set<String> OTHER_ERRORS =
       Set.of("CreateContainerError", "CreateContainerConfigError", "RunContainerError");
-  private static final Set<String> LASTING_VOLUMES =
+  private static final Set<String> PERSISTENT_VOLUME_TYPES =
       Set.of("persistentVolumeClaim", "hostPath", "nfs", "iscsi");
 
   public static List<PodStatus> list(Kubectl kubectl, String selector) throws FaultNotInjected {
@@ -40,7 +40,9 @@ public record PodStatus(JsonNode json) {
         && !json.path("metadata").has("deletionTimestamp");
   }
 
-  /** Why deleting it would do lasting damage; empty if it returns with its data. */
+  /**
+   * Why deleting this pod would do lasting damage; empty if it would be recreated with its data.
+   */
   Optional<String> deletionObstacle() {
     // The owner of a static pod is its node, which ignores the deletion.
     if (json.at("/metadata/ownerReferences")
@@ -50,16 +52,17 @@ public record PodStatus(JsonNode json) {
       return Optional.of(
           "pod " + name() + " has no controller that would create it again; use a StatefulSet");
     }
-    List<JsonNode> lasting =
+    List<JsonNode> persistentVolumes =
         json.at("/spec/volumes")
             .valueStream()
-            .filter(volume -> LASTING_VOLUMES.stream().anyMatch(volume::has))
+            .filter(volume -> PERSISTENT_VOLUME_TYPES.stream().anyMatch(volume::has))
             .map(volume -> volume.path("name"))
             .toList();
     return json.at("/spec/containers")
             .valueStream()
             .flatMap(container -> container.path("volumeMounts").valueStream())
-            .anyMatch(it -> lasting.contains(it.path("name")) && !it.path("readOnly").asBoolean())
+            .anyMatch(it ->
+                persistentVolumes.contains(it.path("name")) && !it.path("readOnly").asBoolean())
         ? Optional.empty()
         : Optional.of(
             "pod "
@@ -68,8 +71,8 @@ public record PodStatus(JsonNode json) {
                 + " PersistentVolumeClaim");
   }
 
-  /** The IPv4 cluster addresses of the services that select it, and none of the other pods. */
-  List<String> ownServices(List<JsonNode> services, List<PodStatus> pods) {
+  /** The IPv4 cluster addresses of the services that select only this pod. */
+  List<String> exclusiveServiceAddresses(List<JsonNode> services, List<PodStatus> pods) {
     return services.stream()
         .filter(this::isSelectedBy)
         .filter(service ->
@@ -87,7 +90,7 @@ public record PodStatus(JsonNode json) {
   }
 
   /** The names of its containers that are running. */
-  public List<String> running() {
+  public List<String> runningContainers() {
     return containers()
         .filter(it -> it.path("state").has("running"))
         .map(it -> it.path("name").asText())
@@ -99,7 +102,9 @@ public record PodStatus(JsonNode json) {
         .flatMap(kind -> json.path("status").path(kind).valueStream());
   }
 
-  /** Why one of some containers will never run, and what to do; empty if they still may. */
+  /**
+   * Why one of the selected containers will never run, and what to do; empty if all may still run.
+   */
   public Optional<String> failure(Predicate<String> wanted) {
     return containers()
         .filter(it -> wanted.test(it.path("name").asText()))
@@ -108,7 +113,7 @@ public record PodStatus(JsonNode json) {
         .map(why -> "pod " + name() + ": " + why);
   }
 
-  /** Whether it waits for an image that it will not get. */
+  /** Whether an image of this pod cannot be pulled. */
   boolean lacksImage() {
     return containers()
         .anyMatch(it -> PULL_ERRORS.contains(it.at("/state/waiting/reason").asText()));
@@ -120,7 +125,7 @@ public record PodStatus(JsonNode json) {
       return Optional.of(
           "the cluster cannot pull the image %s; load it into the cluster, or push it and name it with %s"
               .formatted(
-                  container.path("image").asText(), source(container.path("name").asText())));
+                  container.path("image").asText(), imageSetting(container.path("name").asText())));
     }
     if (OTHER_ERRORS.contains(waiting.path("reason").asText())) {
       return Optional.of(waiting.path("message").asText());
@@ -137,16 +142,16 @@ public record PodStatus(JsonNode json) {
                 .strip());
   }
 
-  private static String source(String container) {
+  private static String imageSetting(String container) {
     return switch (container) {
-      case PodManifests.SERVER -> "--image";
+      case PodManifests.SERVER_CONTAINER -> "--image";
       case SubmittedJob.CONTAINER -> SubmittedJob.IMAGE_VARIABLE;
       default -> Pods.TOOLS_VARIABLE;
     };
   }
 
-  /** What Kubernetes says that it waits for. */
-  public String delay() {
+  /** Why this pod is not running yet, according to Kubernetes. */
+  public String pendingReason() {
     return "pod "
         + name()
         + ": "

@@ -29,14 +29,14 @@ public final class Pods extends RemoteServers<PodNode> {
   public static final String TOOLS_VARIABLE = "MINOS_TOOLS_IMAGE";
 
   private final Set<PodSource> sources;
-  private final Path local;
+  private final Path localFolder;
 
   /**
    * Pods that are running already.
    *
-   * @param namespace empty for that of the context
-   * @param ports that clients may need
-   * @param faults that the run may inject into them; some need further rights
+   * @param namespace empty for the context's namespace
+   * @param ports the ports that clients may need
+   * @param faults the faults that the run may inject; some need further permissions
    */
   public record Selection(
       String namespace,
@@ -45,30 +45,32 @@ public final class Pods extends RemoteServers<PodNode> {
       List<Integer> ports,
       Set<Capability> faults) {}
 
-  /** Tells how the server of a node is started. */
+  /** Defines how the server of a node is started. */
   public interface Launcher {
     /**
-     * @param addresses of all nodes; a deleted pod returns with a new one
+     * Returns the launch settings of a node.
+     *
+     * @param addresses the addresses of all nodes; a deleted pod returns with a new address
      */
     ServerLaunch launch(String node, Map<String, String> addresses) throws FaultNotInjected;
   }
 
-  private record Wanted(String node, PodSource source, List<Integer> ports) {}
+  private record PodRequest(String node, PodSource source, List<Integer> ports) {}
 
-  private Pods(List<PodNode> pods, Set<PodSource> sources, Path local, Time time)
+  private Pods(List<PodNode> pods, Set<PodSource> sources, Path localFolder, Time time)
       throws FaultNotInjected {
     super(pods, time);
 
     this.sources = sources;
-    this.local = local;
-    sources.forEach(
-        source -> source.deletionObstacle().ifPresent(why -> lack(why, Capability.POD_DELETION)));
-    findPacketLimits();
+    this.localFolder = localFolder;
+    sources.forEach(source ->
+        source.deletionObstacle().ifPresent(why -> markUnavailable(why, Capability.POD_DELETION)));
+    detectNetem();
   }
 
-  /** The faults that no pods have, with the reasons. */
+  /** The faults that are never available in pods, with the reasons. */
   public static Map<Capability, String> lacks(boolean isAttached) {
-    Map<Capability, String> lacks = lacksInAnyWorld(isAttached, "pods");
+    Map<Capability, String> lacks = alwaysUnavailableFaults(isAttached, "pods");
     lacks.remove(Capability.POD_DELETION);
     lacks.put(Capability.PARTITION_CLIENT, "clients reach pods through kubectl port-forward");
     return lacks;
@@ -87,15 +89,17 @@ public final class Pods extends RemoteServers<PodNode> {
       OwnPods source = OwnPods.create(specs);
       Pods pods =
           connect(
-              specs.stream().map(spec -> new Wanted(spec.node(), source, spec.ports())).toList(),
+              specs.stream()
+                  .map(spec -> new PodRequest(spec.node(), source, spec.ports()))
+                  .toList(),
               time);
       try {
-        pods.introduce(specs);
+        pods.writeHostsFiles(specs);
         for (PodNode node : pods.nodes) {
-          node.use(launcher.launch(node.name(), pods.addresses()));
-          node.onMove(() -> {
-            pods.introduce(specs);
-            node.use(launcher.launch(node.name(), pods.addresses()));
+          node.setLaunch(launcher.launch(node.name(), pods.addresses()));
+          node.onNewPod(() -> {
+            pods.writeHostsFiles(specs);
+            node.setLaunch(launcher.launch(node.name(), pods.addresses()));
           });
         }
         return pods;
@@ -112,40 +116,45 @@ public final class Pods extends RemoteServers<PodNode> {
       throws ClusterFailed {
     progress.at("adding a container to each pod", "");
     try {
-      List<Wanted> wanted = new ArrayList<>();
+      List<PodRequest> requests = new ArrayList<>();
       for (Selection each : selections) {
         AttachedPods source =
             AttachedPods.select(each.namespace, each.selector, each.nodes.size(), each.faults);
-        each.nodes.forEach(node -> wanted.add(new Wanted(node, source, each.ports)));
+        each.nodes.forEach(node -> requests.add(new PodRequest(node, source, each.ports)));
       }
-      return connect(wanted, time);
+      return connect(requests, time);
     } catch (FaultNotInjected e) {
       throw new ClusterFailed(String.valueOf(e.getMessage()), e);
     }
   }
 
-  private static Pods connect(List<Wanted> wanted, Time time) throws FaultNotInjected {
+  private static Pods connect(List<PodRequest> requests, Time time) throws FaultNotInjected {
     Set<PodSource> sources =
-        wanted.stream().map(Wanted::source).collect(Collectors.toCollection(LinkedHashSet::new));
-    Path local = Folders.createTemporary("minos-pods-");
+        requests.stream()
+            .map(PodRequest::source)
+            .collect(Collectors.toCollection(LinkedHashSet::new));
+    Path localFolder = Folders.createTemporary("minos-pods-");
     List<PodNode> nodes = new ArrayList<>();
     try {
       List<PodSource.ReadyPod> ready = new ArrayList<>();
       for (PodSource source : sources) {
         ready.addAll(
             source.provide(
-                wanted.stream().filter(it -> it.source.equals(source)).map(Wanted::node).toList()));
+                requests.stream()
+                    .filter(it -> it.source.equals(source))
+                    .map(PodRequest::node)
+                    .toList()));
       }
-      for (Wanted each : wanted) {
-        nodes.add(new PodNode(each.node, each.source, each.ports, local));
+      for (PodRequest each : requests) {
+        nodes.add(new PodNode(each.node, each.source, each.ports, localFolder));
       }
       ParallelTasks.forEach(
-          nodes, FaultNotInjected.class, node -> node.enter(ready.get(nodes.indexOf(node))));
-      return new Pods(nodes, sources, local, time);
+          nodes, FaultNotInjected.class, node -> node.connectToPod(ready.get(nodes.indexOf(node))));
+      return new Pods(nodes, sources, localFolder, time);
     } catch (FaultNotInjected | IOException | RuntimeException e) {
       release(nodes);
       sources.forEach(PodSource::close);
-      Folders.deleteTemporary(local);
+      Folders.deleteTemporary(localFolder);
       throw new FaultNotInjected(String.valueOf(e.getMessage()), e);
     }
   }
@@ -155,8 +164,10 @@ public final class Pods extends RemoteServers<PodNode> {
     return nodes.stream().collect(Collectors.toMap(PodNode::name, node -> node.host().address()));
   }
 
-  /** Tells each pod the names of all in its hosts file, which, unlike DNS, holds at once. */
-  private void introduce(List<PodSpec> specs) throws FaultNotInjected {
+  /**
+   * Writes the names of all pods to each pod's hosts file, which, unlike DNS, takes effect at once.
+   */
+  private void writeHostsFiles(List<PodSpec> specs) throws FaultNotInjected {
     String lines =
         specs.stream()
             .map(spec ->
@@ -169,7 +180,7 @@ public final class Pods extends RemoteServers<PodNode> {
     ParallelTasks.forEach(
         nodes.stream().filter(node -> node.host().isConnected()).toList(),
         FaultNotInjected.class,
-        node -> node.host().put("/etc", "hosts", lines));
+        node -> node.host().writeFile("/etc", "hosts", lines));
   }
 
   @Override
@@ -186,9 +197,9 @@ public final class Pods extends RemoteServers<PodNode> {
 
   @Override
   public Map<String, String> description() {
-    Map<String, String> words = super.description();
-    nodes.forEach(node -> words.put("pod-" + node.name(), node.pod()));
-    return words;
+    Map<String, String> properties = super.description();
+    nodes.forEach(node -> properties.put("pod-" + node.name(), node.pod()));
+    return properties;
   }
 
   @Override
@@ -199,6 +210,6 @@ public final class Pods extends RemoteServers<PodNode> {
   @Override
   protected void removeHosts() {
     sources.forEach(PodSource::close);
-    Folders.deleteTemporary(local);
+    Folders.deleteTemporary(localFolder);
   }
 }

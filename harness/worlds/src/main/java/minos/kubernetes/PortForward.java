@@ -17,22 +17,22 @@ import minos.text.BundledText;
 import minos.time.Polling;
 
 /**
- * Makes the ports of a node reachable at fixed ports of this machine, whichever pod it has. They
- * are closed while the server is down, so that clients are refused, and know that nothing was sent.
+ * Forwards fixed local ports to the current pod of a node. The ports are closed while the server is
+ * down, so that clients are refused, and know that nothing was sent.
  */
 final class PortForward implements AutoCloseable {
   private static final int FIRST_PORT_IN_POD = 65_200;
-  private static final Duration PAUSE = Duration.ofMillis(100);
+  private static final Duration POLL_INTERVAL = Duration.ofMillis(100);
 
-  /** Ends kubectl when Minos does, even by kill -9. */
-  private static final String TIED =
+  /** A wrapper script that ends kubectl when Minos exits, even after kill -9. */
+  private static final String EXIT_WITH_MINOS_SCRIPT =
       "exec 3<&0; \"$@\" >/dev/null 2>&1 & child=$!; { cat <&3; kill $child; } >/dev/null 2>&1 &"
           + " wait $child";
 
   private final PodAccess pod;
   private final RemoteHost host;
   private final List<Integer> ports;
-  private final List<Integer> local = new ArrayList<>();
+  private final List<Integer> localPorts = new ArrayList<>();
   private volatile Optional<ProgramDialogue> kubectl = Optional.empty();
   private volatile boolean isClosed;
 
@@ -40,18 +40,19 @@ final class PortForward implements AutoCloseable {
     this.pod = pod;
     this.host = host;
     this.ports = ports;
-    while (local.size() < ports.size()) {
-      local.add(FreePorts.find());
+    while (localPorts.size() < ports.size()) {
+      localPorts.add(FreePorts.find());
     }
     Thread.ofPlatform().daemon().name("minos-port-forward").start(this::keepOpen);
   }
 
   InetSocketAddress address(int port) {
-    return new InetSocketAddress(InetAddress.getLoopbackAddress(), local.get(ports.indexOf(port)));
+    return new InetSocketAddress(
+        InetAddress.getLoopbackAddress(), localPorts.get(ports.indexOf(port)));
   }
 
-  /** Starts the other ends in a pod that is new. */
-  void enterPod() throws FaultNotInjected {
+  /** Starts the forwarders inside a new pod. */
+  void startPodForwarders() throws FaultNotInjected {
     for (int at = 0; at < ports.size(); at++) {
       host.launch(
           List.of(
@@ -70,23 +71,23 @@ final class PortForward implements AutoCloseable {
           && ports.stream().anyMatch(port -> host.reaches(host.address(), port))) {
         open();
       }
-      Polling.pause(PAUSE);
+      Polling.pause(POLL_INTERVAL);
     }
   }
 
   private synchronized void open() {
-    interrupt();
+    closePorts();
     List<String> pairs =
         IntStream.range(0, ports.size())
-            .mapToObj(at -> local.get(at) + ":" + (FIRST_PORT_IN_POD + at))
+            .mapToObj(at -> localPorts.get(at) + ":" + (FIRST_PORT_IN_POD + at))
             .toList();
     try {
       if (!isClosed) {
         kubectl =
             Optional.of(
                 new ProgramDialogue(
-                    LocalProgram.of("sh", "-c", TIED, "sh")
-                        .and(pod.portForward().and(pairs).words())
+                    LocalProgram.of("sh", "-c", EXIT_WITH_MINOS_SCRIPT, "sh")
+                        .withArguments(pod.portForward().withArguments(pairs).commandLine())
                         .detached()));
       }
     } catch (FaultNotInjected e) {
@@ -95,13 +96,13 @@ final class PortForward implements AutoCloseable {
   }
 
   /** Closes the ports until the server listens again. */
-  synchronized void interrupt() {
+  synchronized void closePorts() {
     kubectl.ifPresent(ProgramDialogue::close);
   }
 
   @Override
   public void close() {
     isClosed = true;
-    interrupt();
+    closePorts();
   }
 }

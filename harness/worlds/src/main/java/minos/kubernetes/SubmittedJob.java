@@ -35,54 +35,56 @@ public final class SubmittedJob {
 
   static final String CONTAINER = "minos";
 
-  private static final Duration POLL = Duration.ofSeconds(1);
-  private static final Duration TRANSFER_LIMIT = Duration.ofMinutes(10);
+  private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
+  private static final Duration TRANSFER_TIMEOUT = Duration.ofMinutes(10);
 
-  /** Without a pod that runs. */
-  private static final Duration IDLE_LIMIT = Duration.ofMinutes(10);
+  /** How long the job may have no running pod. */
+  private static final Duration IDLE_TIMEOUT = Duration.ofMinutes(10);
 
-  private static final String ENDED = "minos: this shard has ended";
+  private static final String END_MARKER = "minos: this shard has ended";
 
-  /** Gets the working folder and the command. */
-  private static final String SHARD =
+  /** The script of a shard; its arguments are the working folder and the command. */
+  private static final String SHARD_SCRIPT =
       """
       await() { for second in $(seq 600); do [ -e /tmp/$1 ] && return; sleep 1; done; exit 255; }
       await sent; mkdir -p "$0" && cd "$0" && "$@"; code=$?
       echo; echo '%s'; await fetched; exit $code
       """
-          .formatted(ENDED);
+          .formatted(END_MARKER);
 
   private final Kubectl kubectl;
-  private final Path local;
+  private final Path localFolder;
   private final Consumer<String> lines;
 
-  /** By the id of the pod. */
-  private final Map<String, Thread> followers = new HashMap<>();
+  /** The thread that serves each pod, by pod UID. */
+  private final Map<String, Thread> podThreads = new HashMap<>();
 
-  private final Set<Path> fetched = new ConcurrentSkipListSet<>();
+  private final Set<Path> resultFolders = new ConcurrentSkipListSet<>();
 
   /**
+   * A job to submit.
+   *
    * @param manifest the job in YAML, with a container {@code minos} that writes below {@code
    *     /results}
-   * @param files of this machine, which the pods get at the same paths
-   * @param runsClusters whether the pods need the rights for {@code --in kubernetes}
+   * @param files local files, which the pods get at the same paths
+   * @param runsClusters whether the pods need the permissions for {@code --in kubernetes}
    */
   public record Request(String manifest, List<Path> files, boolean runsClusters) {}
 
-  private SubmittedJob(Kubectl kubectl, Path local, Consumer<String> lines) {
+  private SubmittedJob(Kubectl kubectl, Path localFolder, Consumer<String> lines) {
     this.kubectl = kubectl;
-    this.local = local;
+    this.localFolder = localFolder;
     this.lines = lines;
   }
 
   /**
    * Runs the job to its end, and removes it.
    *
-   * @param local an empty folder
+   * @param localFolder an empty folder
    * @param lines receives the output of the pods, on any thread
    * @return the results of each shard that has any, in that folder
    */
-  public static List<Path> run(Request request, Path local, Consumer<String> lines)
+  public static List<Path> run(Request request, Path localFolder, Consumer<String> lines)
       throws ClusterFailed {
     Kubectl cluster = Kubectl.current();
     try {
@@ -93,13 +95,13 @@ public final class SubmittedJob {
           request.files.stream()
               .map(file -> file.toAbsolutePath().normalize().toString().substring(1))
               .toList(),
-          local.resolve("files.tar"));
+          localFolder.resolve("files.tar"));
       try (OwnNamespace namespace = OwnNamespace.create(cluster)) {
         Thread onExit = new Thread(namespace::close);
         Runtime.getRuntime().addShutdownHook(onExit);
         namespace.kubectl().create(objects(request, namespace));
         lines.accept("submitted to the namespace " + namespace.kubectl().namespace());
-        List<Path> shards = new SubmittedJob(namespace.kubectl(), local, lines).follow();
+        List<Path> shards = new SubmittedJob(namespace.kubectl(), localFolder, lines).follow();
         Runtime.getRuntime().removeShutdownHook(onExit);
         return shards;
       }
@@ -132,7 +134,7 @@ public final class SubmittedJob {
     container.set("args", container.get("command"));
     container.putPOJO(
         "command",
-        Stream.of("sh", "-c", SHARD, Path.of("").toAbsolutePath().toString())
+        Stream.of("sh", "-c", SHARD_SCRIPT, Path.of("").toAbsolutePath().toString())
             .map(word -> word.replace("$", "$$"))
             .toList());
     container.putPOJO("securityContext", Map.of("runAsUser", 0));
@@ -163,7 +165,7 @@ public final class SubmittedJob {
 
   private List<Path> follow() throws FaultNotInjected {
     Time time = new RealTime();
-    long busyAt = time.nanos();
+    long lastActiveNanos = time.nanos();
     while (!hasEnded()) {
       List<PodStatus> pods = PodStatus.list(kubectl, "");
       for (PodStatus pod : pods) {
@@ -171,23 +173,24 @@ public final class SubmittedJob {
           throw new FaultNotInjected(pod.failure(any -> true).orElseThrow());
         }
         if (pod.isUp()) {
-          busyAt = time.nanos();
-          followers.computeIfAbsent(
+          lastActiveNanos = time.nanos();
+          podThreads.computeIfAbsent(
               pod.uid(), any -> Thread.ofPlatform().daemon().start(() -> serve(pod)));
         }
       }
-      if (time.nanos() - busyAt > IDLE_LIMIT.toNanos()) {
+      if (time.nanos() - lastActiveNanos > IDLE_TIMEOUT.toNanos()) {
         throw new FaultNotInjected(
             "no pod of the job has run for %d minutes%s"
                 .formatted(
-                    IDLE_LIMIT.toMinutes(), pods.isEmpty() ? "" : "; " + pods.getLast().delay()));
+                    IDLE_TIMEOUT.toMinutes(),
+                    pods.isEmpty() ? "" : "; " + pods.getLast().pendingReason()));
       }
-      Polling.pause(POLL);
+      Polling.pause(POLL_INTERVAL);
     }
-    if (fetched.isEmpty()) {
+    if (resultFolders.isEmpty()) {
       throw new FaultNotInjected("no pod of the job has left results");
     }
-    return List.copyOf(fetched);
+    return List.copyOf(resultFolders);
   }
 
   private boolean hasEnded() throws FaultNotInjected {
@@ -196,7 +199,10 @@ public final class SubmittedJob {
         .anyMatch(it -> it.path("type").asText().matches("Complete|Failed"));
   }
 
-  /** A pod that repeats a shard replaces the results of the one before. */
+  /**
+   * Uploads the files, prints the pod's output, and fetches its results. A pod that retries a shard
+   * replaces the earlier results.
+   */
   private void serve(PodStatus pod) {
     int index =
         pod.json()
@@ -204,12 +210,12 @@ public final class SubmittedJob {
             .path("batch.kubernetes.io/job-completion-index")
             .asInt();
     String title = "shard " + (index + 1) + ": ";
-    Path archive = local.resolve(pod.uid() + ".tar");
+    Path archive = localFolder.resolve(pod.uid() + ".tar");
     try {
       exec(
           pod,
           "tar -xf - --no-same-owner --no-overwrite-dir -C / && touch /tmp/sent",
-          Optional.of(local.resolve("files.tar")),
+          Optional.of(localFolder.resolve("files.tar")),
           Optional.empty());
       printOutput(pod, title);
       exec(
@@ -217,17 +223,17 @@ public final class SubmittedJob {
           "tar -cf - -C /results/shard-" + index + " .",
           Optional.empty(),
           Optional.of(archive));
-      Path results = local.resolve("shard-" + index);
+      Path results = localFolder.resolve("shard-" + index);
       Folders.delete(results);
       FileArchives.unpack(archive, results);
-      fetched.add(results);
+      resultFolders.add(results);
     } catch (FaultNotInjected | IOException e) {
       lines.accept(title + "no results: " + e.getMessage());
     }
-    kubectl.program("exec", pod.name(), "--", "touch", "/tmp/fetched").run(TRANSFER_LIMIT);
+    kubectl.program("exec", pod.name(), "--", "touch", "/tmp/fetched").run(TRANSFER_TIMEOUT);
   }
 
-  /** Goes on where it was if the connection breaks, as long ones do. */
+  /** Resumes after the last printed line if the connection breaks, as long-lived connections do. */
   private void printOutput(PodStatus pod, String title) throws FaultNotInjected {
     int printed = 0;
     while (PodStatus.list(kubectl, "").stream()
@@ -235,10 +241,10 @@ public final class SubmittedJob {
       try (ProgramDialogue log =
           new ProgramDialogue(kubectl.program("logs", "--follow", pod.name()))) {
         int seen = 0;
-        for (Optional<String> line = log.await("", IDLE_LIMIT).line();
+        for (Optional<String> line = log.await("", IDLE_TIMEOUT).line();
             line.isPresent();
-            line = log.await("", IDLE_LIMIT).line()) {
-          if (line.get().equals(ENDED)) {
+            line = log.await("", IDLE_TIMEOUT).line()) {
+          if (line.get().equals(END_MARKER)) {
             return;
           }
           if (++seen > printed) {
@@ -247,7 +253,7 @@ public final class SubmittedJob {
           }
         }
       }
-      Polling.pause(POLL);
+      Polling.pause(POLL_INTERVAL);
     }
     throw new FaultNotInjected("its pod has ended early");
   }
@@ -257,7 +263,7 @@ public final class SubmittedJob {
     CommandResult result =
         kubectl
             .program("exec", "--stdin=" + input.isPresent(), pod.name(), "--", "sh", "-c", script)
-            .transfer(TRANSFER_LIMIT, input, output);
+            .runRedirected(TRANSFER_TIMEOUT, input, output);
     if (!result.succeeded()) {
       throw new FaultNotInjected("copying files " + result.failure());
     }

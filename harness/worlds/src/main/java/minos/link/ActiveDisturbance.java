@@ -26,20 +26,22 @@ final class ActiveDisturbance {
 
   private final Disturbance disturbance;
   private final List<String> nodes;
-  private final DelayDistribution resend;
+  private final DelayDistribution retransmitDelay;
   private final long[][] sent;
-  private final long[][] hit;
-  private final boolean[][] swallowing;
+  private final long[][] affectedPackets;
+  private final boolean[][] isHalfOpen;
 
   /** When the last queued packet has left, by link: packets of a slow link queue up. */
   private final long[][] freeAt;
 
   /**
-   * @param nodes in the order of their places
-   * @param resend delay of a packet that must be retransmitted
+   * Activates a disturbance.
+   *
+   * @param nodes the node names, in index order
+   * @param retransmitDelay delay of a packet that must be retransmitted
    * @throws FaultNotInjected if the disturbance names an unknown node
    */
-  ActiveDisturbance(Disturbance disturbance, List<String> nodes, DelayDistribution resend)
+  ActiveDisturbance(Disturbance disturbance, List<String> nodes, DelayDistribution retransmitDelay)
       throws FaultNotInjected {
     for (String node : disturbance.amounts().keySet()) {
       if (!nodes.contains(node)) {
@@ -48,12 +50,12 @@ final class ActiveDisturbance {
     }
     this.disturbance = disturbance;
     this.nodes = nodes;
-    this.resend = resend;
+    this.retransmitDelay = retransmitDelay;
     this.sent = new long[nodes.size()][nodes.size()];
-    this.hit = new long[nodes.size()][nodes.size()];
-    this.swallowing = new boolean[nodes.size()][nodes.size()];
+    this.affectedPackets = new long[nodes.size()][nodes.size()];
+    this.isHalfOpen = new boolean[nodes.size()][nodes.size()];
     if (disturbance.trouble() == Trouble.HALF_OPEN) {
-      settle(new SplittableRandom(disturbance.amounts().hashCode()));
+      chooseHalfOpenLinks(new SplittableRandom(disturbance.amounts().hashCode()));
     }
     this.freeAt = new long[nodes.size()][nodes.size()];
   }
@@ -63,7 +65,7 @@ final class ActiveDisturbance {
    *
    * @return additional delay of each copy; empty if the packet is lost
    */
-  List<Long> fate(int source, int target, long nanos, RandomGenerator random) {
+  List<Long> drawDelays(int source, int target, long nanos, RandomGenerator random) {
     long amount = disturbance.on(nodes.get(source), nodes.get(target));
     if (amount == 0) {
       return List.of(0L);
@@ -71,60 +73,61 @@ final class ActiveDisturbance {
     sent[source][target]++;
     List<Long> delays =
         switch (disturbance.trouble()) {
-          case LOSS, HOLD -> chance(amount, random) ? List.of() : List.of(0L);
+          case LOSS, HOLD -> drawWithPermille(amount, random) ? List.of() : List.of(0L);
           case DELAY -> List.of((long) (amount * NANOS_PER_MS * (0.8 + 0.4 * random.nextDouble())));
           case DUPLICATE ->
-              chance(amount, random)
+              drawWithPermille(amount, random)
                   ? List.of(0L, (long) (random.nextDouble() * NANOS_PER_MS))
                   : List.of(0L);
           case REORDER ->
-              chance(amount, random)
+              drawWithPermille(amount, random)
                   ? List.of((long) ((10 + 40 * random.nextDouble()) * NANOS_PER_MS))
                   : List.of(0L);
           case CORRUPT -> // The checksum fails, so the sender's TCP retransmits it.
-              List.of(chance(amount, random) ? resend.draw(random) : 0L);
-          case HALF_OPEN -> swallowing[source][target] ? List.of() : List.of(0L);
-          case RATE -> queued(source, target, nanos, amount);
+              List.of(drawWithPermille(amount, random) ? retransmitDelay.draw(random) : 0L);
+          case HALF_OPEN -> isHalfOpen[source][target] ? List.of() : List.of(0L);
+          case RATE -> enqueue(source, target, nanos, amount);
         };
-    hit[source][target] += delays.equals(List.of(0L)) ? 0 : 1;
+    affectedPackets[source][target] += delays.equals(List.of(0L)) ? 0 : 1;
     return delays;
   }
 
   /** Chooses the half-open connections, at least one. */
-  private void settle(RandomGenerator random) {
+  private void chooseHalfOpenLinks(RandomGenerator random) {
     boolean any = false;
     for (int source = 0; source < nodes.size(); source++) {
       for (int target = 0; target < nodes.size(); target++) {
         long amount = disturbance.on(nodes.get(source), nodes.get(target));
-        if (source != target && amount > 0 && (!any || chance(amount, random))) {
-          swallowing[source][target] = true;
+        if (source != target && amount > 0 && (!any || drawWithPermille(amount, random))) {
+          isHalfOpen[source][target] = true;
           any = true;
         }
       }
     }
   }
 
-  private List<Long> queued(int source, int target, long nanos, long kbits) {
-    long leaves = Math.max(nanos, freeAt[source][target]) + BITS_PER_PACKET * NANOS_PER_MS / kbits;
-    if (leaves - nanos > WAIT_MAX_NANOS) {
+  private List<Long> enqueue(int source, int target, long nanos, long kbits) {
+    long departureNanos =
+        Math.max(nanos, freeAt[source][target]) + BITS_PER_PACKET * NANOS_PER_MS / kbits;
+    if (departureNanos - nanos > WAIT_MAX_NANOS) {
       return List.of();
     }
-    freeAt[source][target] = leaves;
-    return List.of(leaves - nanos);
+    freeAt[source][target] = departureNanos;
+    return List.of(departureNanos - nanos);
   }
 
-  private static boolean chance(long permille, RandomGenerator random) {
+  private static boolean drawWithPermille(long permille, RandomGenerator random) {
     return random.nextDouble() * PERMILLE < permille;
   }
 
   /** Sends simulated packets over every link to prove the disturbance. */
   List<String> probe(long nanos) throws FaultNotInjected {
-    ActiveDisturbance probed = new ActiveDisturbance(disturbance, nodes, resend);
+    ActiveDisturbance probed = new ActiveDisturbance(disturbance, nodes, retransmitDelay);
     RandomGenerator random = new SplittableRandom(nanos);
     for (int source = 0; source < nodes.size(); source++) {
       for (int target = 0; target < nodes.size(); target++) {
         for (int i = 0; source != target && i < PROBES; i++) {
-          probed.fate(source, target, nanos, random);
+          probed.drawDelays(source, target, nanos, random);
         }
       }
     }
@@ -140,7 +143,7 @@ final class ActiveDisturbance {
     return totals("packets");
   }
 
-  private List<String> totals(String what) {
+  private List<String> totals(String unit) {
     List<String> lines = new ArrayList<>();
     for (int source = 0; source < nodes.size(); source++) {
       for (int target = 0; target < nodes.size(); target++) {
@@ -151,9 +154,9 @@ final class ActiveDisturbance {
                       nodes.get(source),
                       nodes.get(target),
                       disturbance.trouble().label(),
-                      hit[source][target],
+                      affectedPackets[source][target],
                       sent[source][target],
-                      what));
+                      unit));
         }
       }
     }

@@ -19,7 +19,7 @@ public record DelayDistribution(long minNanos, long maxNanos, double tail, long 
   }
 
   /** Describes the delay for users: {@code 0.2 to 1 ms, 2 % up to 10 ms}. */
-  public String inWords() {
+  public String describe() {
     String usual = "%s to %s ms".formatted(millis(minNanos), millis(maxNanos));
     return tail == 0
         ? usual

@@ -14,50 +14,56 @@ import minos.cluster.Network;
 
 /**
  * The links of a simulated network, with the active faults on them and the evidence of their
- * effects. A place is the index of a node, or {@link PartitionPacketFilter#CLIENTS}. Not
+ * effects. A source or target is the index of a node, or {@link PartitionPacketFilter#CLIENTS}. Not
  * thread-safe.
  */
 public final class FaultyLinks implements Network {
   private static final List<Long> UNDISTURBED = List.of(0L);
 
   private final List<String> nodes;
-  private final Supplier<DelayDistribution> resend;
+  private final Supplier<DelayDistribution> retransmitDelay;
   private final LongSupplier nanos;
-  private final String player;
-  private PartitionPacketFilter cut;
+  private final String mechanism;
+  private PartitionPacketFilter partition;
   private Optional<ActiveDisturbance> disturbance = Optional.empty();
 
   /**
-   * @param nodes in the order of their places
-   * @param resend delay of a packet that must be retransmitted
+   * Creates links without faults.
+   *
+   * @param nodes the node names, in index order
+   * @param retransmitDelay delay of a packet that must be retransmitted
    * @param nanos clock of the network
-   * @param player what makes disturbances, for the evidence: {@code the simulated network}
+   * @param mechanism the name of the fault mechanism in the evidence, such as {@code the simulated
+   *     network}
    */
   public FaultyLinks(
-      List<String> nodes, Supplier<DelayDistribution> resend, LongSupplier nanos, String player) {
+      List<String> nodes,
+      Supplier<DelayDistribution> retransmitDelay,
+      LongSupplier nanos,
+      String mechanism) {
     this.nodes = nodes;
-    this.resend = resend;
+    this.retransmitDelay = retransmitDelay;
     this.nanos = nanos;
-    this.player = player;
+    this.mechanism = mechanism;
     try {
-      this.cut = new PartitionPacketFilter(Grudge.NONE, nodes, nanos.getAsLong());
+      this.partition = new PartitionPacketFilter(Grudge.NONE, nodes, nanos.getAsLong());
     } catch (FaultNotInjected e) {
       throw new IllegalStateException(e);
     }
   }
 
   public boolean passes(int source, int target) {
-    return cut.passes(source, target, nanos.getAsLong());
+    return partition.passes(source, target, nanos.getAsLong());
   }
 
   /** Counts a packet that the active partition has dropped. */
   public void countDropped(int source, int target) {
-    cut.countDropped(source, target);
+    partition.countDropped(source, target);
   }
 
   /** Whether the active partition resets connections instead of dropping packets silently. */
   public boolean rejects() {
-    return cut.rejects();
+    return partition.rejects();
   }
 
   /**
@@ -65,18 +71,18 @@ public final class FaultyLinks implements Network {
    *
    * @return additional delay of each copy in nanoseconds; empty if the packet is lost
    */
-  public List<Long> fate(int source, int target, RandomGenerator random) {
+  public List<Long> drawDelays(int source, int target, RandomGenerator random) {
     return disturbance.isEmpty()
         ? UNDISTURBED
-        : disturbance.get().fate(source, target, nanos.getAsLong(), random);
+        : disturbance.get().drawDelays(source, target, nanos.getAsLong(), random);
   }
 
   @Override
   public Evidence drop(Grudge grudge) throws FaultNotInjected {
     PartitionPacketFilter next = new PartitionPacketFilter(grudge, nodes, nanos.getAsLong());
-    List<String> observations = new ArrayList<>(cut.totals(nanos.getAsLong()));
-    cut = next;
-    observations.addAll(cut.probe(nanos.getAsLong()));
+    List<String> observations = new ArrayList<>(partition.totals(nanos.getAsLong()));
+    partition = next;
+    observations.addAll(partition.probe(nanos.getAsLong()));
     return new Evidence(observations);
   }
 
@@ -87,8 +93,8 @@ public final class FaultyLinks implements Network {
 
   @Override
   public Evidence disturb(Disturbance wanted) throws FaultNotInjected {
-    ActiveDisturbance next = new ActiveDisturbance(wanted, nodes, resend.get());
-    List<String> observations = new ArrayList<>(List.of(wanted + ", made by " + player));
+    ActiveDisturbance next = new ActiveDisturbance(wanted, nodes, retransmitDelay.get());
+    List<String> observations = new ArrayList<>(List.of(wanted + ", made by " + mechanism));
     observations.addAll(next.probe(nanos.getAsLong()));
     disturbance = Optional.of(next);
     return new Evidence(observations);

@@ -9,18 +9,20 @@ public final class Fractions {
   private Fractions() {}
 
   /**
+   * Checks that a value is between 0 and 1.
+   *
    * @throws IllegalArgumentException if it is out of range
    */
-  public static void require(String what, double share) {
-    if (!(share >= 0 && share <= 1)) {
-      throw new IllegalArgumentException(what + " is a fraction from 0 to 1, not " + share);
+  public static void require(String name, double fraction) {
+    if (!(fraction >= 0 && fraction <= 1)) {
+      throw new IllegalArgumentException(name + " is a fraction from 0 to 1, not " + fraction);
     }
   }
 
   /** Formats a fraction for users: {@code 0.2 %}. */
-  public static String percent(double share) {
+  public static String percent(double fraction) {
     return new DecimalFormat("0.###", DecimalFormatSymbols.getInstance(Locale.ROOT))
-            .format(100 * share)
+            .format(100 * fraction)
         + " %";
   }
 }

@@ -8,34 +8,37 @@ import minos.cluster.FaultNotInjected;
 import minos.cluster.Grudge;
 
 /**
- * Drops the packets that an active partition blocks, and counts them. A place is the index of a
- * node, or {@link #CLIENTS}.
+ * Drops the packets that an active partition blocks, and counts them. A source or target is the
+ * index of a node, or {@link #CLIENTS}.
  */
 public final class PartitionPacketFilter {
-  /** The place that stands for all clients. */
+  /** The index that represents all clients. */
   public static final int CLIENTS = -1;
 
   private final Grudge grudge;
   private final List<String> nodes;
-  private final long since;
+  private final long startNanos;
 
   /** Whether packets are dropped, by source and then by target; clients come last. */
   private final boolean[][] cut;
 
-  private final long[][] taken;
+  private final long[][] droppedPackets;
 
   /**
-   * @param nodes in the order of their places
-   * @param since begin of the partition, in nanoseconds
+   * Creates the filter for a grudge.
+   *
+   * @param nodes the node names, in index order
+   * @param startNanos the start time of the partition, in nanoseconds
    * @throws FaultNotInjected if the grudge names a link that does not exist
    */
-  PartitionPacketFilter(Grudge grudge, List<String> nodes, long since) throws FaultNotInjected {
+  PartitionPacketFilter(Grudge grudge, List<String> nodes, long startNanos)
+      throws FaultNotInjected {
     this.grudge = grudge;
     this.nodes = nodes;
-    this.since = since;
+    this.startNanos = startNanos;
     int size = nodes.size() + 1;
     this.cut = new boolean[size][size];
-    this.taken = new long[size][size];
+    this.droppedPackets = new long[size][size];
     for (Map.Entry<String, Set<String>> drops : grudge.drops().entrySet()) {
       for (String source : drops.getValue()) {
         if (!isKnown(source) || !isKnown(drops.getKey()) || source.equals(drops.getKey())) {
@@ -55,22 +58,23 @@ public final class PartitionPacketFilter {
     return name.equals(Grudge.CLIENTS) ? nodes.size() : nodes.indexOf(name);
   }
 
-  private int row(int place) {
-    return place == CLIENTS ? nodes.size() : place;
+  private int row(int index) {
+    return index == CLIENTS ? nodes.size() : index;
   }
 
   /** Whether a packet gets through; also used for test packets. */
   boolean passes(int source, int target, long nanos) {
-    return !cut[row(source)][row(target)] || isWhole(nanos);
+    return !cut[row(source)][row(target)] || isInHealedPhase(nanos);
   }
 
-  private boolean isWhole(long nanos) {
-    return grudge.manner() == Grudge.Manner.FLAP && (nanos - since) / Grudge.FLAP_NANOS % 2 == 1;
+  private boolean isInHealedPhase(long nanos) {
+    return grudge.manner() == Grudge.Manner.FLAP
+        && (nanos - startNanos) / Grudge.FLAP_NANOS % 2 == 1;
   }
 
   /** Counts a packet that did not get through. */
   void countDropped(int source, int target) {
-    taken[row(source)][row(target)]++;
+    droppedPackets[row(source)][row(target)]++;
   }
 
   /** Whether the partition resets connections instead of dropping packets silently. */
@@ -86,12 +90,14 @@ public final class PartitionPacketFilter {
         if (cut[source][target]) {
           String verb = rejects() ? "rejected" : "dropped";
           lines.add(
-              "%s: %s packets: %d".formatted(link(source, target), verb, taken[source][target]));
+              "%s: %s packets: %d"
+                  .formatted(link(source, target), verb, droppedPackets[source][target]));
         }
       }
     }
     if (grudge.manner() == Grudge.Manner.FLAP) {
-      lines.add("healed and restored %d times".formatted((nanos - since) / Grudge.FLAP_NANOS / 2));
+      lines.add(
+          "healed and restored %d times".formatted((nanos - startNanos) / Grudge.FLAP_NANOS / 2));
     }
     return lines;
   }

@@ -9,13 +9,13 @@ import java.util.concurrent.TimeUnit;
 import minos.local.LocalProgram;
 
 /**
- * Kills what is left of the programs of a cluster, such as one that became a daemon, and removes
- * their folder: at the end of the run, or if Minos dies first. It runs as a shell that waits until
- * its input from Minos is closed, and finds programs only on Linux.
+ * Kills the remaining programs of a cluster, such as a program that has daemonized, and removes
+ * their folder, when the run ends or Minos dies. The watchdog is a shell that waits until its input
+ * from Minos is closed. It finds programs only on Linux.
  */
 final class CleanupWatchdog implements AutoCloseable {
-  private static final String LABEL = "MINOS_PROGRAMS";
-  private static final Duration LIMIT = Duration.ofSeconds(10);
+  private static final String MARKER_VARIABLE = "MINOS_PROGRAMS";
+  private static final Duration CLEANUP_TIMEOUT = Duration.ofSeconds(10);
 
   /**
    * The shell script that kills the programs and removes their folder when its input ends; it
@@ -31,11 +31,13 @@ final class CleanupWatchdog implements AutoCloseable {
       done
       rm -rf "${1:?}"
       """
-          .formatted(LABEL);
+          .formatted(MARKER_VARIABLE);
 
   private final Optional<Process> shell;
 
   /**
+   * Starts the watchdog.
+   *
    * @param folder folder of the cluster, which identifies its programs
    */
   CleanupWatchdog(Path folder) {
@@ -57,10 +59,10 @@ final class CleanupWatchdog implements AutoCloseable {
 
   /** Environment variables for the programs of the cluster. */
   static Map<String, String> labels(Path folder) {
-    return Map.of(LABEL, folder.toString());
+    return Map.of(MARKER_VARIABLE, folder.toString());
   }
 
-  /** Closes the input of the shell, as the death of Minos does, and waits for its work. */
+  /** Closes the shell's input, as if Minos had died, and waits for the cleanup. */
   @Override
   public void close() {
     shell.ifPresent(it -> {
@@ -69,7 +71,7 @@ final class CleanupWatchdog implements AutoCloseable {
       } catch (IOException e) {
         // The shell has ended already.
       }
-      it.onExit().completeOnTimeout(it, LIMIT.toSeconds(), TimeUnit.SECONDS).join();
+      it.onExit().completeOnTimeout(it, CLEANUP_TIMEOUT.toSeconds(), TimeUnit.SECONDS).join();
     });
   }
 }

@@ -8,7 +8,7 @@ import minos.cluster.UnreadableAnswerException;
 
 /** A running client program: reads a line for each request, and writes a line for each result. */
 public final class ClientProgram implements AutoCloseable {
-  private static final int PART_BYTES = 1 << 13;
+  private static final int CHUNK_BYTES = 1 << 13;
 
   private final ProcessTree process;
   private final Listener listener;
@@ -21,12 +21,12 @@ public final class ClientProgram implements AutoCloseable {
     /**
      * Called once when the program has ended, unless Minos ended it.
      *
-     * @param how such as {@code exited with code 1}
+     * @param reason the reason, such as {@code exited with code 1}
      */
-    void ended(String how);
+    void ended(String reason);
 
     /** Called before {@link #ended} if the program is ended for a line that is too long. */
-    default void overflowed(String how) {}
+    default void overflowed(String reason) {}
   }
 
   ClientProgram(String name, ProcessTree process, Listener listener) {
@@ -51,33 +51,33 @@ public final class ClientProgram implements AutoCloseable {
   private void read() {
     try (InputStream output = process.output();
         AnswerBuffer line = new AnswerBuffer()) {
-      byte[] part = new byte[PART_BYTES];
-      for (int length = output.read(part); length >= 0 && !closed; length = output.read(part)) {
+      byte[] chunk = new byte[CHUNK_BYTES];
+      for (int length = output.read(chunk); length >= 0 && !closed; length = output.read(chunk)) {
         int from = 0;
         for (int at = 0; at < length; at++) {
-          if (part[at] == '\n') {
-            line.add(part, from, at - from);
-            listener.received(line.take());
+          if (chunk[at] == '\n') {
+            line.add(chunk, from, at - from);
+            listener.received(line.drain());
             from = at + 1;
           }
         }
-        line.add(part, from, length - from);
+        line.add(chunk, from, length - from);
       }
     } catch (UnreadableAnswerException e) {
-      String how = "wrote a line that Minos cannot check: " + e.getMessage();
-      listener.overflowed(how);
-      end(how);
+      String reason = "wrote a line that Minos cannot check: " + e.getMessage();
+      listener.overflowed(reason);
+      end(reason);
       return;
     } catch (IOException e) {
-      // As if it had ended its output.
+      // Treated as the end of the output.
     }
-    end(process.awaitFate());
+    end(process.awaitExitStatus());
   }
 
-  private void end(String how) {
+  private void end(String reason) {
     if (!closed) {
       close();
-      listener.ended(how);
+      listener.ended(reason);
     }
   }
 

@@ -20,7 +20,7 @@ public final class ClientPrograms implements AutoCloseable {
   private final List<ClientProgram> programs = new CopyOnWriteArrayList<>();
 
   public ClientPrograms() throws ClusterFailed {
-    this.folder = ClusterPrograms.folder();
+    this.folder = ClusterPrograms.createFolder();
     this.output = new ProgramOutput(folder);
     this.watchdog = new CleanupWatchdog(folder);
   }
@@ -28,8 +28,8 @@ public final class ClientPrograms implements AutoCloseable {
   /**
    * Starts a program.
    *
-   * @param name name of the client, for the file of its standard error, which a restarted client
-   *     continues
+   * @param name the client's name, which names its stderr file; a restarted client appends to that
+   *     file
    * @throws IOException if the program does not exist or cannot be started
    */
   public ClientProgram start(String name, LocalProgram command, ClientProgram.Listener listener)
@@ -43,14 +43,14 @@ public final class ClientPrograms implements AutoCloseable {
 
   /** The last lines that a client wrote to its standard error; empty if there are none. */
   public String lastOutput(String name) {
-    return Files.exists(output.file(name, ProgramOutput.ERRORS)) ? output.lastOutput(name) : "";
+    return Files.exists(output.file(name, ProgramOutput.STDERR)) ? output.lastOutput(name) : "";
   }
 
   /** Copies the standard error of all clients to {@code target/<name>/stderr}. */
   public void copyOutput(Path target) throws IOException {
     for (Path file : Folders.children(folder)) {
       String name = file.getFileName().toString();
-      if (name.endsWith("." + ProgramOutput.ERRORS) && Files.size(file) > 0) {
+      if (name.endsWith("." + ProgramOutput.STDERR) && Files.size(file) > 0) {
         output.copyTo(target, name.substring(0, name.lastIndexOf('.')));
       }
     }

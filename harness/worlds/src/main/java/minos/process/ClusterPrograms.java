@@ -26,20 +26,22 @@ import minos.time.Time;
 public final class ClusterPrograms implements AutoCloseable {
   private static final Duration EXIT_POLL = Duration.ofMillis(200);
 
-  /** How often the size of the output is read, and so how exactly its times are known. */
+  /** How often the size of the output is read; this is the precision of its arrival times. */
   private static final Duration OUTPUT_POLL = Duration.ofMillis(5);
 
   private final ProgramOutput outputFiles;
   private final List<ProcessNode> nodes;
   private final OutputArrivalRecorder arrivals;
   private final Time time;
-  private final CleanupWatchdog watch;
+  private final CleanupWatchdog watchdog;
   private final Optional<Path> logs;
   private final RunningProgram.Launcher launcher;
   private boolean isPolling;
 
   /**
-   * @param folder for their output, removed at the end
+   * Creates the nodes without starting them.
+   *
+   * @param folder the folder for their output, removed at the end
    */
   public ClusterPrograms(
       Setup setup,
@@ -48,7 +50,7 @@ public final class ClusterPrograms implements AutoCloseable {
       Function<ProgramOutput, ? extends RunningProgram.Launcher> launchers) {
     this.logs = setup.logs();
     this.time = time;
-    this.watch = new CleanupWatchdog(folder);
+    this.watchdog = new CleanupWatchdog(folder);
     this.outputFiles = new ProgramOutput(folder);
     this.launcher = launchers.apply(outputFiles);
     this.arrivals = new OutputArrivalRecorder(outputFiles, setup.nodes());
@@ -58,7 +60,7 @@ public final class ClusterPrograms implements AutoCloseable {
             .toList();
   }
 
-  public static Path folder() throws ClusterFailed {
+  public static Path createFolder() throws ClusterFailed {
     try {
       return Files.createTempDirectory("minos-programs");
     } catch (IOException e) {
@@ -73,10 +75,11 @@ public final class ClusterPrograms implements AutoCloseable {
    * @throws ClusterFailed with the last output of the first program that is not ready
    */
   public void start(List<String> names) throws ClusterFailed {
-    List<ProcessNode> begun = nodes.stream().filter(node -> names.contains(node.name())).toList();
+    List<ProcessNode> startingNodes =
+        nodes.stream().filter(node -> names.contains(node.name())).toList();
     try {
-      for (ProcessNode node : begun) {
-        node.begin();
+      for (ProcessNode node : startingNodes) {
+        node.launch();
       }
     } catch (FaultNotInjected e) {
       throw new ClusterFailed(String.valueOf(e.getMessage()), e);
@@ -88,19 +91,23 @@ public final class ClusterPrograms implements AutoCloseable {
     }
     Duration longest =
         names.stream().map(launcher::startLimit).max(Duration::compareTo).orElse(Duration.ZERO);
-    Optional<String> late =
-        ClusterReadiness.lateness(
+    Optional<String> timeoutDescription =
+        ClusterReadiness.awaitAllowingForLoad(
             longest,
-            MachineLoad::here,
-            limit -> time.await(limit, () -> begun.stream().allMatch(ProcessNode::isReadyOrGone)));
-    for (ProcessNode node : begun) {
+            MachineLoad::local,
+            limit ->
+                time.await(
+                    limit, () -> startingNodes.stream().allMatch(ProcessNode::isReadyOrGone)));
+    for (ProcessNode node : startingNodes) {
       if (!node.isReady() && node.state() != Node.State.LOST) {
-        throw failure(node.name(), node.whyNotReady(late.orElse("after its start")));
+        throw failure(node.name(), node.whyNotReady(timeoutDescription.orElse("after its start")));
       }
     }
   }
 
   /**
+   * Checks that no program has failed.
+   *
    * @throws ClusterFailed with the last output of the first program that has ended or violated its
    *     protocol
    */
@@ -114,8 +121,8 @@ public final class ClusterPrograms implements AutoCloseable {
   }
 
   /**
-   * Copies the output of all programs to the logs of the run, and adds to the message where the
-   * output of this node is.
+   * Copies the output of all programs to the logs of the run, and returns an exception that names
+   * the output file of this node.
    */
   public ClusterFailed failure(String node, String why) {
     if (logs.isEmpty() || outputFiles.lastOutput(node).isEmpty()) {
@@ -123,9 +130,9 @@ public final class ClusterPrograms implements AutoCloseable {
     }
     try {
       copyOutput(logs.get());
-      return new ClusterFailed(why + "; full output: " + outputFiles.copy(logs.get(), node));
+      return new ClusterFailed(why + "; full output: " + outputFiles.pathOfCopy(logs.get(), node));
     } catch (IOException e) {
-      return new ClusterFailed(why); // The message has its last output.
+      return new ClusterFailed(why); // The message already contains the node's last output.
     }
   }
 
@@ -136,7 +143,7 @@ public final class ClusterPrograms implements AutoCloseable {
   }
 
   private void pollOutput() {
-    arrivals.look();
+    arrivals.poll();
     time.after(OUTPUT_POLL.toNanos(), this::pollOutput);
   }
 
@@ -176,7 +183,7 @@ public final class ClusterPrograms implements AutoCloseable {
   }
 
   /** The core dumps by their names. */
-  public Map<String, Path> cores() {
+  public Map<String, Path> coreDumps() {
     return nodes.stream()
         .map(node -> outputFiles.core(node.name()))
         .filter(Files::exists)
@@ -190,16 +197,16 @@ public final class ClusterPrograms implements AutoCloseable {
     }
   }
 
-  public void end() {
+  public void killAll() {
     nodes.forEach(ProcessNode::close);
   }
 
   /** Kills all programs and removes the folder. */
   @Override
   public void close() {
-    end();
+    killAll();
     arrivals.close();
-    watch.close();
+    watchdog.close();
     Folders.deleteTemporary(outputFiles.folder());
   }
 }

@@ -10,21 +10,23 @@ import java.util.concurrent.CompletableFuture;
 import minos.host.syscall.CoreLimit;
 
 /**
- * Collects the core dump of a server, where the kernel writes these into the folder of the program.
+ * Collects the core dump of a server, if the kernel writes core dumps to the program's working
+ * folder.
  */
 final class CoreDumps {
   private static final Path PATTERN = Path.of("/proc/sys/kernel/core_pattern");
 
-  /** Those of SIGQUIT, SIGILL, SIGTRAP, SIGABRT, SIGBUS, SIGFPE and SIGSEGV. */
+  /** The exit codes after SIGQUIT, SIGILL, SIGTRAP, SIGABRT, SIGBUS, SIGFPE and SIGSEGV. */
   private static final Set<Integer> EXIT_CODES = Set.of(131, 132, 133, 134, 135, 136, 139);
 
   private CoreDumps() {}
 
   /**
-   * Moves the core dump of a new process to a file, if it leaves one.
+   * Moves the core dump of a new process to a file, if the process dumps core. An earlier dump is
+   * not replaced.
    *
-   * @return completes after its exit, with whether the file is its core dump; an earlier one is not
-   *     replaced
+   * @return a future that completes after the exit, with whether the file holds the dump of this
+   *     process
    */
   static CompletableFuture<Boolean> collect(Process process, Path folder, Path target) {
     // The kernel would replace a file of the user's with that name.

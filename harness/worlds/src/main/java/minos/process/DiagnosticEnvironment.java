@@ -19,21 +19,24 @@ final class DiagnosticEnvironment {
 
   static LocalProgram of(LocalProgram server, ProgramOutput output, String node)
       throws IOException {
-    Map<String, String> given = new HashMap<>(System.getenv());
-    given.putAll(server.environment());
+    Map<String, String> userVariables = new HashMap<>(System.getenv());
+    userVariables.putAll(server.environment());
     Map<String, String> added =
         new HashMap<>(Map.of("RUST_BACKTRACE", "1", "UBSAN_OPTIONS", "print_stacktrace=1"));
-    added.keySet().removeAll(given.keySet());
-    // An SDK empties its file at each start, so servers cannot share one that Minos has inherited.
+    added.keySet().removeAll(userVariables.keySet());
+    // An Antithesis SDK truncates its file at each start, so servers cannot share a file from the
+    // environment of Minos.
     added.put("ANTITHESIS_SDK_LOCAL_OUTPUT", output.newAssertionFile(node).toString());
     added.keySet().removeAll(server.environment().keySet());
-    added.put("NODE_OPTIONS", (given.getOrDefault("NODE_OPTIONS", "") + " --trace-sigint").strip());
-    String pythonPath = given.getOrDefault("PYTHONPATH", "");
+    added.put(
+        "NODE_OPTIONS",
+        (userVariables.getOrDefault("NODE_OPTIONS", "") + " --trace-sigint").strip());
+    String pythonPath = userVariables.getOrDefault("PYTHONPATH", "");
     added.put(
         "PYTHONPATH",
         pythonHook(output.folder())
             + (pythonPath.isEmpty() ? "" : File.pathSeparator + pythonPath));
-    return server.with(added);
+    return server.withEnvironment(added);
   }
 
   private static synchronized Path pythonHook(Path parent) throws IOException {

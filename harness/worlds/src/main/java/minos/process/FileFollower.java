@@ -8,7 +8,9 @@ import minos.text.LineSplitter;
 
 /** Reads the lines that are added to a file. Not thread-safe. */
 final class FileFollower {
-  /** More is read the next time, so that a program that floods its log does not stop the run. */
+  /**
+   * The most bytes to read at once, so that a program that floods its log does not stall the run.
+   */
   private static final int BYTES_MAX = 1 << 18;
 
   private final Path file;

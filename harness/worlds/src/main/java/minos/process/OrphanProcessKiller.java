@@ -17,17 +17,17 @@ import minos.local.ProcFolder;
  * Works on Linux only.
  */
 public final class OrphanProcessKiller {
-  private static final String OWNER = "MINOS_OWNER";
+  private static final String OWNER_VARIABLE = "MINOS_OWNER";
 
   private OrphanProcessKiller() {}
 
   /** Environment variables for every program that Minos starts. */
   public static Map<String, String> labels() {
-    return Map.of(OWNER, String.valueOf(ProcessHandle.current().pid()));
+    return Map.of(OWNER_VARIABLE, String.valueOf(ProcessHandle.current().pid()));
   }
 
-  /** Kills these programs, and returns a line for each. */
-  public static List<String> remove() {
+  /** Kills the orphaned programs, and returns a message for each. */
+  public static List<String> killOrphans() {
     List<String> removed = new ArrayList<>();
     try (DirectoryStream<Path> processes = Files.newDirectoryStream(ProcFolder.PATH, "[0-9]*")) {
       for (Path process : processes) {
@@ -49,13 +49,13 @@ public final class OrphanProcessKiller {
   private static Optional<Long> owner(Path process) {
     try {
       if (!Files.isSameFile(process.resolve("ns/pid"), Path.of("/proc/self/ns/pid"))) {
-        return Optional.empty(); // In a container, the id of its owner means another process.
+        return Optional.empty(); // In a container, the owner's PID refers to another process.
       }
       String all = Files.readString(process.resolve("environ"), StandardCharsets.ISO_8859_1);
       return Stream.of(all.split("\0", -1))
-          .filter(variable -> variable.startsWith(OWNER + "="))
+          .filter(variable -> variable.startsWith(OWNER_VARIABLE + "="))
           .findFirst()
-          .map(variable -> Long.parseLong(variable.substring(OWNER.length() + 1)));
+          .map(variable -> Long.parseLong(variable.substring(OWNER_VARIABLE.length() + 1)));
     } catch (IOException | NumberFormatException e) {
       return Optional.empty(); // It belongs to another user, or has ended meanwhile.
     }

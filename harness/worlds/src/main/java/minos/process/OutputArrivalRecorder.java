@@ -11,8 +11,8 @@ import minos.cluster.LogArrivalTimes;
 import minos.time.WallClock;
 
 /**
- * Records when the programs wrote their output, by looking at the size of its files: programs write
- * to them directly, so that they never have to wait for Minos.
+ * Records when the programs wrote their output, by polling the sizes of the output files. Programs
+ * write to these files directly, so that they never have to wait for Minos.
  */
 final class OutputArrivalRecorder implements AutoCloseable {
   private final Map<Path, LogArrivalTimes.Recorder> files = new LinkedHashMap<>();
@@ -23,7 +23,7 @@ final class OutputArrivalRecorder implements AutoCloseable {
   OutputArrivalRecorder(ProgramOutput output, List<String> nodes) {
     this.output = output;
     for (String node : nodes) {
-      for (String stream : List.of(ProgramOutput.ERRORS, ProgramOutput.OUTPUT)) {
+      for (String stream : List.of(ProgramOutput.STDERR, ProgramOutput.STDOUT)) {
         Path file = output.file(node, stream);
         try {
           files.put(file, new LogArrivalTimes.Recorder(file));
@@ -36,15 +36,15 @@ final class OutputArrivalRecorder implements AutoCloseable {
 
   /** See {@link minos.cluster.Node#followOutput}. */
   synchronized void follow(String node, Consumer<String> listener) {
-    for (String stream : List.of(ProgramOutput.ERRORS, ProgramOutput.OUTPUT)) {
+    for (String stream : List.of(ProgramOutput.STDERR, ProgramOutput.STDOUT)) {
       followers.put(
           output.file(node, stream), new FileFollower(output.file(node, stream), listener));
     }
-    look();
+    poll();
   }
 
-  /** Looks at all files. */
-  synchronized void look() {
+  /** Records the current size of each file, and passes new lines to the listeners. */
+  synchronized void poll() {
     if (closed) {
       return;
     }
@@ -53,7 +53,7 @@ final class OutputArrivalRecorder implements AutoCloseable {
         .removeIf(each -> {
           try {
             long size = each.getKey().toFile().length();
-            each.getValue().reached(size, WallClock.now());
+            each.getValue().recordSize(size, WallClock.now());
             FileFollower follower = followers.get(each.getKey());
             if (follower != null) {
               follower.readUpTo(size);
@@ -65,9 +65,9 @@ final class OutputArrivalRecorder implements AutoCloseable {
         });
   }
 
-  /** Looks once more, and writes everything to the disk. */
+  /** Polls once more, and writes all arrival times to the disk. */
   synchronized void flush() {
-    look();
+    poll();
     for (LogArrivalTimes.Recorder file : files.values()) {
       try {
         file.flush();

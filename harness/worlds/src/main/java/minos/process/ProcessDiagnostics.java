@@ -17,13 +17,13 @@ import minos.time.Polling;
  */
 final class ProcessDiagnostics {
   private static final int CRASHES_MAX = 10;
-  private static final Duration CORE_LIMIT = Duration.ofSeconds(10);
+  private static final Duration CORE_DUMP_TIMEOUT = Duration.ofSeconds(10);
 
   private final String node;
   private final ProgramOutput output;
   private final Map<ProcessTree, ServerExit> crashes = new LinkedHashMap<>();
-  private int starts;
-  private ProgramOutput.Position start = new ProgramOutput.Position(0, 0);
+  private int startCount;
+  private ProgramOutput.Position startPosition = new ProgramOutput.Position(0, 0);
 
   ProcessDiagnostics(String node, ProgramOutput output) {
     this.node = node;
@@ -31,16 +31,16 @@ final class ProcessDiagnostics {
   }
 
   void beforeStart() {
-    starts++;
-    start = output.position(node);
+    startCount++;
+    startPosition = output.position(node);
   }
 
   /** The last output of the latest program, with its exit code if it has ended. */
-  String lastWords(ProcessTree program) {
-    String words = output.lastOutput(node);
-    return program.fate()
-        + (starts > 1 && program.state().isGone() ? " after a restart" : "")
-        + (words.isEmpty() ? " without any output" : "; last output: " + words);
+  String statusAndLastOutput(ProcessTree program) {
+    String lastOutput = output.lastOutput(node);
+    return program.describeStatus()
+        + (startCount > 1 && program.state().isGone() ? " after a restart" : "")
+        + (lastOutput.isEmpty() ? " without any output" : "; last output: " + lastOutput);
   }
 
   /** Records the exit of the latest program, once. */
@@ -50,19 +50,19 @@ final class ProcessDiagnostics {
           program,
           new ServerExit(
               node,
-              node + " " + lastWords(program),
-              program.fate(),
+              node + " " + statusAndLastOutput(program),
+              program.describeStatus(),
               OptionalLong.of(program.exitNanos()),
-              output.since(node, start),
+              output.since(node, startPosition),
               ""));
     }
   }
 
   /**
-   * The crashes so far. Only the first signal has a core dump, so later exits of the same status
-   * are left out.
+   * The crashes so far. Only the first fatal signal has a core dump, so later exits with the same
+   * status are omitted.
    *
-   * @param diagnosis describes the first one, with the node's violations of its protocol
+   * @param diagnosis describes the first crash, including the node's protocol violations
    */
   List<ServerExit> exits(String diagnosis) {
     List<ServerExit> all = new ArrayList<>();
@@ -71,15 +71,15 @@ final class ProcessDiagnostics {
           .noneMatch(earlier ->
               !earlier.coreStack().isEmpty() && earlier.status().equals(exit.status()))) {
         all.add(
-            program.hasLeftCore()
+            program.hasCoreDump()
                 ? exit.withCoreStack(Gdb.crashedThreadIn(output.core(node)))
                 : exit);
       }
     });
     if (all.isEmpty()) {
-      return List.of(ServerExit.described(diagnosis));
+      return List.of(ServerExit.fromSentence(diagnosis));
     }
-    all.set(0, all.getFirst().describedAs(diagnosis));
+    all.set(0, all.getFirst().withSentence(diagnosis));
     return all;
   }
 
@@ -91,8 +91,8 @@ final class ProcessDiagnostics {
     }
     // With Yama, as on Ubuntu, gdb may not attach, but it can read a core dump.
     program.signal("ABRT");
-    boolean hasEnded = Polling.until(CORE_LIMIT, () -> program.state().isGone());
+    boolean hasEnded = Polling.until(CORE_DUMP_TIMEOUT, () -> program.state().isGone());
     return output.since(node, before)
-        + (hasEnded && program.hasLeftCore() ? Gdb.threadsIn(output.core(node)) : "");
+        + (hasEnded && program.hasCoreDump() ? Gdb.threadsIn(output.core(node)) : "");
   }
 }

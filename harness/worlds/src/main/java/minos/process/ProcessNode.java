@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
 /** A node that runs a program of the user, and can restart it. */
 final class ProcessNode implements ServerNode {
   private static final MinosLog LOG = MinosLog.of(ProcessNode.class);
-  private static final Duration SIGNAL_LIMIT = Duration.ofSeconds(2);
+  private static final Duration SIGNAL_TIMEOUT = Duration.ofSeconds(2);
 
   /**
    * The maximum number of restarts; a program that ends more often is broken, and would only fill
@@ -36,7 +36,7 @@ final class ProcessNode implements ServerNode {
   private final String name;
   private final RunningProgram.Launcher launcher;
   private final ProgramOutput outputFiles;
-  private final OutputArrivalRecorder output;
+  private final OutputArrivalRecorder arrivals;
 
   /** The protocol violations of all programs that this node has run. */
   private final ProtocolViolations violations = new ProtocolViolations();
@@ -53,14 +53,14 @@ final class ProcessNode implements ServerNode {
   private int crashes;
 
   private Optional<Pattern> expectedExit = Optional.empty();
-  private volatile boolean lost;
+  private volatile boolean staysDown;
 
   ProcessNode(
       String name,
       RunningProgram.Launcher launcher,
       ProgramOutput outputFiles,
-      OutputArrivalRecorder output) {
-    this.output = output;
+      OutputArrivalRecorder arrivals) {
+    this.arrivals = arrivals;
     this.name = name;
     this.launcher = launcher;
     this.diagnostics = new ProcessDiagnostics(name, outputFiles);
@@ -76,7 +76,7 @@ final class ProcessNode implements ServerNode {
 
   @Override
   public void start() throws FaultNotInjected {
-    if (lost) {
+    if (staysDown) {
       throw new FaultNotInjected(name + " was killed for good");
     }
     if (state() != State.GONE) {
@@ -84,7 +84,7 @@ final class ProcessNode implements ServerNode {
     }
     rememberCrash();
     try {
-      if (!begin().ready().get(launcher.startLimit(name).toMillis(), TimeUnit.MILLISECONDS)) {
+      if (!launch().ready().get(launcher.startLimit(name).toMillis(), TimeUnit.MILLISECONDS)) {
         throw new FaultNotInjected(name + " ended before it was ready: it " + lastWords());
       }
     } catch (TimeoutException e) {
@@ -99,14 +99,14 @@ final class ProcessNode implements ServerNode {
   }
 
   /** Starts the program without waiting until it is ready. */
-  synchronized RunningProgram begin() throws FaultNotInjected {
+  synchronized RunningProgram launch() throws FaultNotInjected {
     try {
       diagnostics.beforeStart();
-      RunningProgram begun = launcher.launch(name, violations);
-      current = begun;
+      RunningProgram launched = launcher.launch(name, violations);
+      current = launched;
 
       shouldRun = true;
-      return begun;
+      return launched;
     } catch (IOException e) {
       throw new FaultNotInjected(name + " cannot be started: " + e.getMessage(), e);
     }
@@ -123,27 +123,27 @@ final class ProcessNode implements ServerNode {
 
   /** Why the program is not ready, as far as is known. */
   synchronized String whyNotReady(String when) {
-    String said = violations.inWords().map(it -> "; it " + it).orElse("");
+    String violationText = violations.describe().map(it -> "; it " + it).orElse("");
     if (current == null) {
-      return name + " was never started" + said;
+      return name + " was never started" + violationText;
     }
     return state().isGone()
-        ? "%s was not ready before it %s%s".formatted(name, lastWords(), said)
+        ? "%s was not ready before it %s%s".formatted(name, lastWords(), violationText)
         : "%s is not ready %s: %s%s; it %s"
-            .formatted(name, when, current.waitsFor(), said, lastWords());
+            .formatted(name, when, current.notReadyReason(), violationText, lastWords());
   }
 
   @Override
   public synchronized void kill() throws FaultNotInjected {
     rememberCrash(); // or the kill would hide it
 
-    end();
+    killProgram();
     requireSilent();
   }
 
   private synchronized void requireSilent() throws FaultNotInjected {
     if (current != null) {
-      current.requireSilent();
+      current.requireNotServing();
     }
   }
 
@@ -152,17 +152,17 @@ final class ProcessNode implements ServerNode {
     return current == null || current.isKnownToServe();
   }
 
-  private synchronized void end() throws FaultNotInjected {
+  private synchronized void killProgram() throws FaultNotInjected {
     shouldRun = false;
     if (current != null) {
       current.program().kill();
-      current.end();
+      current.releaseResources();
     }
   }
 
   @Override
   public synchronized void killForGood() throws FaultNotInjected {
-    lost = true;
+    staysDown = true;
     kill();
   }
 
@@ -184,8 +184,8 @@ final class ProcessNode implements ServerNode {
       } catch (FaultNotInjected e) {
         throw new FaultNotInjected(name + ": " + e.getMessage(), e);
       }
-      stopping.end();
-      stopping.requireSilent();
+      stopping.releaseResources();
+      stopping.requireNotServing();
     }
   }
 
@@ -202,13 +202,13 @@ final class ProcessNode implements ServerNode {
     }
   }
 
-  private synchronized void signal(String signal, State then) throws FaultNotInjected {
+  private synchronized void signal(String signal, State expectedState) throws FaultNotInjected {
     if (current == null || state().isGone()) {
       throw new FaultNotInjected(name + " is not running");
     }
     current.program().signal(signal);
-    // A signal is given at once, and heeded a little later.
-    if (!Polling.until(SIGNAL_LIMIT, () -> state() == then)) {
+    // A signal is sent at once, but takes effect a little later.
+    if (!Polling.until(SIGNAL_TIMEOUT, () -> state() == expectedState)) {
       throw new FaultNotInjected(name + " is " + state() + " after SIG" + signal);
     }
   }
@@ -217,12 +217,12 @@ final class ProcessNode implements ServerNode {
   public synchronized State state() {
     State now = current == null ? State.GONE : current.program().state();
     boolean hasFinished = mayFinish && current != null && current.program().hasSucceeded();
-    return now == State.GONE && (lost || hasFinished) ? State.LOST : now;
+    return now == State.GONE && (staysDown || hasFinished) ? State.LOST : now;
   }
 
   @Override
   public void keepDown(boolean down) {
-    lost = down;
+    staysDown = down;
   }
 
   @Override
@@ -298,22 +298,22 @@ final class ProcessNode implements ServerNode {
 
   @Override
   public void followOutput(Consumer<String> listener) {
-    output.follow(name, listener);
+    arrivals.follow(name, listener);
   }
 
   @Override
   public synchronized String lastWords() {
-    return current == null ? "" : diagnostics.lastWords(current.program());
+    return current == null ? "" : diagnostics.statusAndLastOutput(current.program());
   }
 
   /** Restarts the program if it has exited and should be restarted; its exit is still reported. */
   synchronized void restartIfDied() {
-    if (!isDead() || isGoneForGood() || crashes >= RESTARTS_MAX) {
+    if (!hasDiedUnexpectedly() || isGoneForGood() || crashes >= RESTARTS_MAX) {
       return;
     }
     rememberCrash();
     try {
-      RunningProgram unused = begin();
+      RunningProgram unused = launch();
     } catch (FaultNotInjected e) {
       violations.add("could not be restarted: " + e.getMessage());
     }
@@ -321,7 +321,7 @@ final class ProcessNode implements ServerNode {
 
   /** Records why the program ended by itself, before it is started again. */
   private synchronized void rememberCrash() {
-    if (isDead() && wasEndedBySupervisor()) {
+    if (hasDiedUnexpectedly() && wasEndedBySupervisor()) {
       LOG.warn("{} got EINTR in a call that waited for Minos, and {}", name, lastWords());
     } else if (current != null && hasFailed()) {
       diagnostics.addCrash(current.program());
@@ -333,7 +333,7 @@ final class ProcessNode implements ServerNode {
 
   /** Whether it has ended without an injected fault, and will not be restarted. */
   synchronized boolean isGoneForGood() {
-    return isDead() && !launcher.restarts(name) && !wasEndedBySupervisor();
+    return hasDiedUnexpectedly() && !launcher.restarts(name) && !wasEndedBySupervisor();
   }
 
   private boolean wasEndedBySupervisor() {
@@ -341,12 +341,12 @@ final class ProcessNode implements ServerNode {
   }
 
   private boolean hasFailed() {
-    return isDead()
+    return hasDiedUnexpectedly()
         && !wasEndedBySupervisor()
         && expectedExit.filter(it -> it.matcher(lastWords()).find()).isEmpty();
   }
 
-  private boolean isDead() {
+  private boolean hasDiedUnexpectedly() {
     return shouldRun && !mayEnd && state() == State.GONE;
   }
 
@@ -355,10 +355,10 @@ final class ProcessNode implements ServerNode {
    * line.
    */
   synchronized Optional<String> diagnosis() {
-    Optional<String> violation = violations.inWords();
+    Optional<String> violation = violations.describe();
     boolean died = hasFailed();
     if (crashes > 0) {
-      return violation.map(it -> name + " " + it); // it has the last output already
+      return violation.map(it -> name + " " + it); // the violation already contains the last output
     }
     return violation.isPresent() || died
         ? Optional.of(name + " " + violation.map(it -> it + "; it ").orElse("") + lastWords())
@@ -380,7 +380,7 @@ final class ProcessNode implements ServerNode {
 
   /** Kills the program if its output would fill the disk. */
   synchronized void endIfOutputTooLong() {
-    if (current != null && !state().isGone() && outputFiles.areTooLong(name)) {
+    if (current != null && !state().isGone() && outputFiles.exceedsSizeLimit(name)) {
       violations.add("wrote too much to its standard output and error, and was killed for it");
       current.program().destroy();
     }
@@ -389,7 +389,7 @@ final class ProcessNode implements ServerNode {
   /** Kills the program, even if it is paused. */
   void close() {
     try {
-      end();
+      killProgram();
     } catch (FaultNotInjected e) {
       violations.add("could not be killed: " + e.getMessage());
     }

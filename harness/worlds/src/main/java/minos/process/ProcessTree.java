@@ -27,22 +27,22 @@ import minos.time.RealTime;
  * starts are killed and paused together.
  */
 public final class ProcessTree {
-  private static final Duration KILL_LIMIT = Duration.ofSeconds(5);
+  private static final Duration KILL_TIMEOUT = Duration.ofSeconds(5);
 
   /**
    * The time limit for a graceful stop, in which stores may transfer leadership or write their
    * data.
    */
-  private static final Duration STOP_LIMIT = Duration.ofSeconds(10);
+  private static final Duration STOP_TIMEOUT = Duration.ofSeconds(10);
 
-  private static final Duration EXIT_CODE_LIMIT = Duration.ofSeconds(1);
+  private static final Duration EXIT_CODE_TIMEOUT = Duration.ofSeconds(1);
 
-  private static final long RECENT_NANOS = 1_000_000_000;
+  private static final long PID_CACHE_NANOS = 1_000_000_000;
 
   private final Process process;
   private final RealTime clock = new RealTime();
-  private volatile List<Long> recent = List.of();
-  private volatile long recentUntil;
+  private volatile List<Long> cachedPids = List.of();
+  private volatile long cacheExpiryNanos;
 
   private final Path proc;
   private final CompletableFuture<Long> exitNanos;
@@ -50,7 +50,9 @@ public final class ProcessTree {
   private volatile boolean wasSentStop;
 
   /**
-   * @param proc where Linux has /proc
+   * Wraps a running process.
+   *
+   * @param proc the path of /proc
    */
   ProcessTree(Process process, Path proc) {
     this.proc = proc;
@@ -59,30 +61,34 @@ public final class ProcessTree {
   }
 
   /**
+   * Starts a program.
+   *
    * @param outputFiles files to which its standard error is appended
-   * @param silent whether its standard output goes there, too; otherwise {@link #output} must be
-   *     read
+   * @param logsStdout whether its standard output goes there, too; otherwise {@link #output} must
+   *     be read
    * @throws IOException if the program does not exist or cannot be started
    */
   public static ProcessTree start(
-      LocalProgram command, ProgramOutput outputFiles, String node, boolean silent)
+      LocalProgram command, ProgramOutput outputFiles, String node, boolean logsStdout)
       throws IOException {
     LocalProgram labelled =
         command
-            .with(OrphanProcessKiller.labels())
-            .with(CleanupWatchdog.labels(outputFiles.folder()));
-    Redirect errors = Redirect.appendTo(outputFiles.file(node, ProgramOutput.ERRORS).toFile());
+            .withEnvironment(OrphanProcessKiller.labels())
+            .withEnvironment(CleanupWatchdog.labels(outputFiles.folder()));
+    Redirect errors = Redirect.appendTo(outputFiles.file(node, ProgramOutput.STDERR).toFile());
     // A full pipe that nobody reads would block it.
     Redirect output =
-        silent
-            ? Redirect.appendTo(outputFiles.file(node, ProgramOutput.OUTPUT).toFile())
+        logsStdout
+            ? Redirect.appendTo(outputFiles.file(node, ProgramOutput.STDOUT).toFile())
             : Redirect.PIPE;
     try {
       return new ProcessTree(
           ProcessGroups.start(labelled, it -> it.redirectError(errors).redirectOutput(output)),
           ProcFolder.PATH);
     } catch (IOException e) {
-      throw ScriptInterpreter.missing(command).map(why -> new IOException(why, e)).orElse(e);
+      throw ScriptInterpreter.describeMissing(command)
+          .map(why -> new IOException(why, e))
+          .orElse(e);
     }
   }
 
@@ -96,7 +102,7 @@ public final class ProcessTree {
   }
 
   /** Whether the first process has ended, and {@link ProgramOutput#core} is its core dump. */
-  boolean hasLeftCore() {
+  boolean hasCoreDump() {
     return !process.isAlive() && hasCore.join();
   }
 
@@ -116,7 +122,7 @@ public final class ProcessTree {
   /** Kills all processes (SIGKILL) and waits for their end. */
   void kill() throws FaultNotInjected {
     destroy();
-    awaitEnd("SIGKILL", KILL_LIMIT);
+    awaitEnd("SIGKILL", KILL_TIMEOUT);
   }
 
   /** Kills all processes without waiting; parents first, so that none sees its child end. */
@@ -133,15 +139,15 @@ public final class ProcessTree {
   void stop() throws FaultNotInjected {
     List<ProcessHandle> descendants = process.descendants().toList();
     process.destroy();
-    awaitEnd("SIGTERM", STOP_LIMIT);
+    awaitEnd("SIGTERM", STOP_TIMEOUT);
     descendants.forEach(ProcessHandle::destroy);
     // An orphan that nobody reaps stays alive as a zombie, which has no command.
     if (!Polling.until(
-        STOP_LIMIT, () -> descendants.stream().allMatch(it -> it.info().command().isEmpty()))) {
+        STOP_TIMEOUT, () -> descendants.stream().allMatch(it -> it.info().command().isEmpty()))) {
       descendants.forEach(ProcessHandle::destroyForcibly);
       throw new FaultNotInjected(
           "a child of process %d is still running %d s after SIGTERM"
-              .formatted(process.pid(), STOP_LIMIT.toSeconds()));
+              .formatted(process.pid(), STOP_TIMEOUT.toSeconds()));
     }
   }
 
@@ -159,8 +165,8 @@ public final class ProcessTree {
   }
 
   /**
-   * Sends a signal to all processes. It comes first, since it may start and end others all the time
-   * until it is stopped.
+   * Sends a signal to all processes. The root process gets it first, since it may keep starting and
+   * ending children until it is stopped.
    */
   void signal(String name) throws FaultNotInjected {
     signal(name, List.of(process.toHandle()));
@@ -174,11 +180,12 @@ public final class ProcessTree {
   private static void signal(String name, List<ProcessHandle> processes) throws FaultNotInjected {
     LocalProgram kill =
         LocalProgram.of("kill", "-" + name)
-            .and(processes.stream().map(process -> String.valueOf(process.pid())).toList());
-    CommandResult result = kill.run(KILL_LIMIT);
+            .withArguments(
+                processes.stream().map(process -> String.valueOf(process.pid())).toList());
+    CommandResult result = kill.run(KILL_TIMEOUT);
     // The others got the signal even if some have ended by now.
     if (!result.succeeded() && processes.stream().allMatch(ProcessHandle::isAlive)) {
-      throw new FaultNotInjected(String.join(" ", kill.words()) + " " + result.failure());
+      throw new FaultNotInjected(String.join(" ", kill.commandLine()) + " " + result.failure());
     }
   }
 
@@ -196,16 +203,17 @@ public final class ProcessTree {
   }
 
   /**
-   * The same as of up to a second ago, for frequent callers: each search reads all processes of the
-   * machine.
+   * Like {@link #processes}, but cached for up to a second, for frequent callers: each search reads
+   * all processes of the machine.
    */
   List<Long> recentProcesses() {
     long age = clock.nanos();
-    if (age >= recentUntil) {
-      recent = processes();
-      recentUntil = age + Math.min(age, RECENT_NANOS); // a wrapper script starts its server early
+    if (age >= cacheExpiryNanos) {
+      cachedPids = processes();
+      cacheExpiryNanos =
+          age + Math.min(age, PID_CACHE_NANOS); // a wrapper script starts its server early
     }
-    return process.isAlive() ? recent : List.of();
+    return process.isAlive() ? cachedPids : List.of();
   }
 
   /** The state of the first process, according to the operating system. */
@@ -227,7 +235,7 @@ public final class ProcessTree {
       // The state is polled all the time, and starting ps is too slow for that.
       return wasSentStop
           && LocalProgram.of("ps", "-o", "state=", "-p", pid)
-              .run(KILL_LIMIT)
+              .run(KILL_TIMEOUT)
               .output()
               .strip()
               .startsWith("T");
@@ -241,18 +249,20 @@ public final class ProcessTree {
     }
   }
 
-  /** Like {@link #fate()}, for a program that has closed its output and is about to exit. */
-  String awaitFate() {
+  /**
+   * Like {@link #describeStatus()}, for a program that has closed its output and is about to exit.
+   */
+  String awaitExitStatus() {
     try {
-      process.waitFor(EXIT_CODE_LIMIT.toMillis(), TimeUnit.MILLISECONDS);
+      process.waitFor(EXIT_CODE_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }
-    return fate();
+    return describeStatus();
   }
 
   /** Whether the first process is running, or its exit code, in words. */
-  String fate() {
+  String describeStatus() {
     return process.isAlive() ? "is still running" : "exited with code " + process.exitValue();
   }
 

@@ -14,8 +14,8 @@ import minos.text.CrashReasonFinder;
 
 /** The standard output and error of programs: a file for each node and stream. */
 public record ProgramOutput(Path folder) {
-  static final String ERRORS = "stderr";
-  static final String OUTPUT = "stdout";
+  static final String STDERR = "stderr";
+  static final String STDOUT = "stdout";
 
   /**
    * The maximum size of the output of one program; a program that writes more would fill the disk.
@@ -31,33 +31,35 @@ public record ProgramOutput(Path folder) {
     return folder.resolve(node + "." + stream);
   }
 
-  boolean areTooLong(String node) {
-    return file(node, ERRORS).toFile().length() + file(node, OUTPUT).toFile().length() > BYTES_MAX;
+  boolean exceedsSizeLimit(String node) {
+    return file(node, STDERR).toFile().length() + file(node, STDOUT).toFile().length() > BYTES_MAX;
   }
 
   /** Finds out from the end of its output why a program ended; see {@link CrashReasonFinder}. */
   String lastOutput(String node) {
-    return CrashReasonFinder.in(end(node, lastStream(node), 0, LAST_BYTES));
+    return CrashReasonFinder.reasonIn(readTail(node, lastStream(node), 0, LAST_BYTES));
   }
 
   /** The sizes of a node's two files at some time. */
   record Position(long errors, long output) {}
 
   Position position(String node) {
-    return new Position(file(node, ERRORS).toFile().length(), file(node, OUTPUT).toFile().length());
+    return new Position(file(node, STDERR).toFile().length(), file(node, STDOUT).toFile().length());
   }
 
   /** What a node has printed since a position: its standard output, and then its standard error. */
   String since(String node, Position from) {
-    return (Files.exists(file(node, OUTPUT)) ? end(node, OUTPUT, from.output(), REPORT_BYTES) : "")
-        + end(node, ERRORS, from.errors(), REPORT_BYTES);
+    return (Files.exists(file(node, STDOUT))
+            ? readTail(node, STDOUT, from.output(), REPORT_BYTES)
+            : "")
+        + readTail(node, STDERR, from.errors(), REPORT_BYTES);
   }
 
   Path core(String node) {
     return file(node, "core");
   }
 
-  /** A name for the assertions of one start. */
+  /** Returns an unused file name for the assertions of one server start. */
   Path newAssertionFile(String node) {
     int number = 1;
     while (Files.exists(file(node, assertions(number)))) {
@@ -70,7 +72,7 @@ public record ProgramOutput(Path folder) {
     return "assertions-" + number + ".jsonl";
   }
 
-  private String end(String node, String stream, long from, int bytesMax) {
+  private String readTail(String node, String stream, long from, int bytesMax) {
     try (RandomAccessFile file = new RandomAccessFile(file(node, stream).toFile(), "r")) {
       long length = file.length();
       byte[] last = new byte[Math.clamp(length - from, 0, bytesMax)];
@@ -84,31 +86,32 @@ public record ProgramOutput(Path folder) {
 
   /** Standard error, or standard output if the program wrote only there. */
   private String lastStream(String node) {
-    boolean silent = file(node, ERRORS).toFile().length() == 0;
-    return silent && file(node, OUTPUT).toFile().length() > 0 ? OUTPUT : ERRORS;
+    boolean isStderrEmpty = file(node, STDERR).toFile().length() == 0;
+    return isStderrEmpty && file(node, STDOUT).toFile().length() > 0 ? STDOUT : STDERR;
   }
 
-  /** The copy of the file with the last output of a program, made by {@link #copyTo}. */
-  Path copy(Path target, String node) {
+  /** The path to which {@link #copyTo} copies the file with a program's last output. */
+  Path pathOfCopy(Path target, String node) {
     return target.resolve(node).resolve(lastStream(node));
   }
 
   /** Copies the output of one node's programs to {@code target/<node>/<stream>}. */
   void copyTo(Path target, String node) throws IOException {
-    List<String> streams = new ArrayList<>(List.of(ERRORS, OUTPUT));
+    List<String> streams = new ArrayList<>(List.of(STDERR, STDOUT));
     for (int number = 1; Files.exists(file(node, assertions(number))); number++) {
       streams.add(assertions(number));
     }
     for (String stream : streams) {
       if (Files.exists(file(node, stream))) {
-        Path own = Files.createDirectories(target.resolve(node));
+        Path nodeFolder = Files.createDirectories(target.resolve(node));
         // A start that failed may have left its output there.
-        Files.copy(file(node, stream), own.resolve(stream), StandardCopyOption.REPLACE_EXISTING);
+        Files.copy(
+            file(node, stream), nodeFolder.resolve(stream), StandardCopyOption.REPLACE_EXISTING);
         Path times = LogArrivalTimes.file(file(node, stream));
         if (times.toFile().length() > 0) {
           Files.copy(
               times,
-              LogArrivalTimes.file(own.resolve(stream)),
+              LogArrivalTimes.file(nodeFolder.resolve(stream)),
               StandardCopyOption.REPLACE_EXISTING);
         }
       }

@@ -24,19 +24,20 @@ public interface ProgramSystemUnderTest extends SystemUnderTest {
 
   @Override
   default Map<Capability, String> lacks(World world) {
-    return lacksOfPrograms(name());
+    return unavailableForPrograms(name());
   }
 
-  /** The faults that no plain program can have, with the reasons. */
-  static Map<Capability, String> lacksOfPrograms(String system) {
-    Map<Capability, String> lacks = Capabilities.lacksWithoutHelp(system);
+  /** The faults that are never available for plain programs, with the reasons. */
+  static Map<Capability, String> unavailableForPrograms(String system) {
+    Map<Capability, String> lacks = Capabilities.missingByDefault(system);
     lacks.put(Capability.CPU, "CPU and memory limits need containers");
     lacks.put(Capability.MEMORY, "CPU and memory limits need containers");
     return lacks;
   }
 
   @Override
-  default List<String> removeLeftovers(World world, List<BrokenOff> broken) throws ClusterFailed {
-    return OrphanProcessKiller.remove();
+  default List<String> removeLeftovers(World world, List<BrokenOff> abandonedRuns)
+      throws ClusterFailed {
+    return OrphanProcessKiller.killOrphans();
   }
 }

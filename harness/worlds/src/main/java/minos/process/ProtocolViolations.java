@@ -9,18 +9,19 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ProtocolViolations {
   private @Nullable String first;
-  private long more;
+  private long furtherCount;
 
-  public synchronized void add(String what) {
+  public synchronized void add(String violation) {
     if (first == null) {
-      first = what;
+      first = violation;
     } else {
-      more++;
+      furtherCount++;
     }
   }
 
-  synchronized Optional<String> inWords() {
+  synchronized Optional<String> describe() {
     return Optional.ofNullable(first)
-        .map(it -> more == 0 ? it : "%s (and %,d more violations)".formatted(it, more));
+        .map(it ->
+            furtherCount == 0 ? it : "%s (and %,d more violations)".formatted(it, furtherCount));
   }
 }

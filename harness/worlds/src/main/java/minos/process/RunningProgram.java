@@ -18,14 +18,14 @@ public interface RunningProgram {
   CompletableFuture<Boolean> ready();
 
   /** What the program still has to do until it is ready, in words. */
-  String waitsFor();
+  String notReadyReason();
 
   /**
-   * Verifies that a kill or a pause of the program has silenced the node.
+   * Verifies that the node no longer serves clients after its program was killed or paused.
    *
    * @throws FaultNotInjected if some other process serves its clients
    */
-  default void requireSilent() throws FaultNotInjected {}
+  default void requireNotServing() throws FaultNotInjected {}
 
   /** See {@link minos.cluster.Node#isKnownToServe()}. */
   default boolean isKnownToServe() {
@@ -33,7 +33,7 @@ public interface RunningProgram {
   }
 
   /** Releases the resources of the program after it has ended. */
-  void end();
+  void releaseResources();
 
   /** Starts programs. */
   interface Launcher {
@@ -49,7 +49,7 @@ public interface RunningProgram {
       throw new FaultNotInjected(node + " has no data folder");
     }
 
-    /** Empty if nothing watches the calls of the node on its files. */
+    /** The supervisor of the node's file system calls; empty if they are not watched. */
     default Optional<ProcessSupervisor> supervisor(String node) {
       return Optional.empty();
     }

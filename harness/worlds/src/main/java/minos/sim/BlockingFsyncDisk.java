@@ -5,7 +5,7 @@ import java.io.IOException;
 import minos.disk.ForwardingDisk;
 import minos.disk.SimulatedDisk;
 
-/** Tells a process about each fsync, for which it has to wait. */
+/** A disk that blocks its simulated process at each fsync. */
 final class BlockingFsyncDisk extends ForwardingDisk {
   private final Runnable block;
 
@@ -22,7 +22,7 @@ final class BlockingFsyncDisk extends ForwardingDisk {
   }
 
   @Override
-  protected File filtered(String name, File file) {
+  protected File wrap(String name, File file) {
     return new ForwardingFile(file) {
       @Override
       public void fsync() throws IOException {

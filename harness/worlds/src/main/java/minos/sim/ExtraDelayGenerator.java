@@ -7,37 +7,39 @@ final class ExtraDelayGenerator {
   private static final double HELD_SHARE = 1.0 / 8;
   private static final long MILLISECOND = 1_000_000;
 
-  private final ExtraDelayRule bias;
+  private final ExtraDelayRule rule;
   private final int nodes;
   private final RandomGenerator random;
-  private int last;
+  private int slowNode;
   private long changesAt;
 
-  ExtraDelayGenerator(ExtraDelayRule bias, int nodes, RandomGenerator random) {
-    this.bias = bias;
+  ExtraDelayGenerator(ExtraDelayRule rule, int nodes, RandomGenerator random) {
+    this.rule = rule;
     this.nodes = nodes;
     this.random = random;
   }
 
   /**
+   * Draws the extra delay of one message.
+   *
    * @param from index of the sending node
-   * @param now never earlier than in the previous call
+   * @param now the current time; never earlier than in the previous call
    */
-  long waitNanos(int from, long now) {
-    return switch (bias) {
+  long drawDelayNanos(int from, long now) {
+    return switch (rule) {
       case NONE -> 0;
-      case NEWEST_LAST -> random.nextDouble() < HELD_SHARE ? millis(50, 300) : 0;
+      case NEWEST_LAST -> random.nextDouble() < HELD_SHARE ? randomNanos(50, 300) : 0;
       case PRIORITIES -> {
         if (now >= changesAt) {
-          last = random.nextInt(nodes);
-          changesAt = now + millis(200, 2_000);
+          slowNode = random.nextInt(nodes);
+          changesAt = now + randomNanos(200, 2_000);
         }
-        yield from == last ? millis(20, 150) : 0;
+        yield from == slowNode ? randomNanos(20, 150) : 0;
       }
     };
   }
 
-  private long millis(long least, long most) {
-    return random.nextLong(least * MILLISECOND, most * MILLISECOND);
+  private long randomNanos(long minMillis, long maxMillis) {
+    return random.nextLong(minMillis * MILLISECOND, maxMillis * MILLISECOND);
   }
 }

@@ -10,24 +10,26 @@ import minos.time.Time;
  */
 final class PowerFailurePolicy {
   private final Time time;
-  private final double share;
+  private final double probability;
   private final RandomGenerator random;
   private long drawnAt = -1;
   private boolean fails;
 
   /**
-   * @param share fraction of kills that are power failures, 0 to 1
+   * Creates the policy of a cluster.
+   *
+   * @param probability fraction of kills that are power failures, 0 to 1
    */
-  PowerFailurePolicy(Time time, double share, RandomGenerator random) {
+  PowerFailurePolicy(Time time, double probability, RandomGenerator random) {
     this.time = time;
-    this.share = share;
+    this.probability = probability;
     this.random = random;
   }
 
   boolean failsNow() {
     if (drawnAt != time.nanos()) {
       drawnAt = time.nanos();
-      fails = random.nextDouble() < share;
+      fails = random.nextDouble() < probability;
     }
     return fails;
   }

@@ -9,51 +9,55 @@ public final class RandomSimSettings {
   private static final long MILLISECOND = 1_000_000;
 
   /** With longer delays an election may exceed the election timeout. */
-  private static final long SLOW = 60 * MILLISECOND;
+  private static final long SLOW_NETWORK_NANOS = 60 * MILLISECOND;
 
   private RandomSimSettings() {}
 
   /** Draws the settings; the same seed always gives the same ones. */
-  public static SimSettings drawn(long seed) {
+  public static SimSettings fromSeed(long seed) {
     RandomGenerator random = new SplittableRandom(seed);
     DelayDistribution network = network(random);
-    double resent = one(random, 0.0, 0.001, 0.01, 0.05);
-    double loss = one(random, 0.0, 0.002, 0.02, 0.1);
-    double resets = one(random, 0.0, 0.002, 0.02);
-    double duplication = one(random, 0.0, 0.0, 0.05, 0.3);
-    DelayDistribution force = force(random, network.maxNanos() < SLOW);
-    double powerLoss = one(random, 0.0, 0.5, 1.0);
-    ExtraDelayRule bias =
-        one(
+    double resent = pickOne(random, 0.0, 0.001, 0.01, 0.05);
+    double loss = pickOne(random, 0.0, 0.002, 0.02, 0.1);
+    double resets = pickOne(random, 0.0, 0.002, 0.02);
+    double duplication = pickOne(random, 0.0, 0.0, 0.05, 0.3);
+    DelayDistribution fsyncDelay = fsyncDelay(random, network.maxNanos() < SLOW_NETWORK_NANOS);
+    double powerLoss = pickOne(random, 0.0, 0.5, 1.0);
+    ExtraDelayRule extraDelay =
+        pickOne(
             random,
             ExtraDelayRule.NONE,
             ExtraDelayRule.NONE,
             ExtraDelayRule.NEWEST_LAST,
             ExtraDelayRule.PRIORITIES);
     Retransmission tcp =
-        new Retransmission(resent, SimSettings.CALM.tcp().resend(), one(random, 0.0, 0.1, 1.0));
-    return new SimSettings(network, tcp, loss, resets, duplication, force, powerLoss, bias);
+        new Retransmission(
+            resent, SimSettings.RELIABLE.tcp().retransmitDelay(), pickOne(random, 0.0, 0.1, 1.0));
+    return new SimSettings(
+        network, tcp, loss, resets, duplication, fsyncDelay, powerLoss, extraDelay);
   }
 
   /** Draws the delay of messages. */
   private static DelayDistribution network(RandomGenerator random) {
-    long max = one(random, 1L, 1L, 4L, 16L, 60L, 100L) * MILLISECOND;
-    double tail = one(random, 0.0, 0.02, 0.1);
+    long max = pickOne(random, 1L, 1L, 4L, 16L, 60L, 100L) * MILLISECOND;
+    double tail = pickOne(random, 0.0, 0.02, 0.1);
     return new DelayDistribution(200_000, max, tail, Math.max(max, 10 * MILLISECOND));
   }
 
   /**
-   * @param maySlow whether fsyncs may be slow; not with a slow network, since then no leader would
-   *     be elected in time
+   * Draws the duration of fsyncs.
+   *
+   * @param mayBeSlow whether fsyncs may be slow; not with a slow network, since then no leader
+   *     would be elected in time
    */
-  private static DelayDistribution force(RandomGenerator random, boolean maySlow) {
-    long max = one(random, 1L, 5L, 5L, 30L, maySlow ? 200L : 30L) * MILLISECOND;
-    double tail = one(random, 0.0, 0.02, 0.1);
+  private static DelayDistribution fsyncDelay(RandomGenerator random, boolean mayBeSlow) {
+    long max = pickOne(random, 1L, 5L, 5L, 30L, mayBeSlow ? 200L : 30L) * MILLISECOND;
+    double tail = pickOne(random, 0.0, 0.02, 0.1);
     return new DelayDistribution(MILLISECOND, max, tail, Math.max(max, 50 * MILLISECOND));
   }
 
   @SafeVarargs
-  private static <T> T one(RandomGenerator random, T... choices) {
+  private static <T> T pickOne(RandomGenerator random, T... choices) {
     return choices[random.nextInt(choices.length)];
   }
 }

@@ -5,7 +5,7 @@ import minos.time.Time;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Wakes a program whose protocol has no timers, but names its next deadline and wants a tick then.
+ * Wakes a program that sets no timers, but reports its next deadline and needs a tick at that time.
  */
 public final class SimAlarm {
   private final SimProgramEnvironment host;
@@ -15,8 +15,11 @@ public final class SimAlarm {
   private long dueNanos;
 
   /**
-   * @param deadline by {@link SimProgramEnvironment#nanos}; {@link Long#MAX_VALUE} if there is none
-   * @param wake also called at a deadline that has been postponed since
+   * Creates an alarm that is not set yet.
+   *
+   * @param deadline supplies the next deadline, on the clock of {@link
+   *     SimProgramEnvironment#nanos}; {@link Long#MAX_VALUE} if there is none
+   * @param wake called at the deadline, even if the deadline has been postponed since
    */
   public SimAlarm(SimProgramEnvironment host, LongSupplier deadline, Runnable wake) {
     this.host = host;
@@ -24,7 +27,7 @@ public final class SimAlarm {
     this.wake = wake;
   }
 
-  /** To be called after each step of the program. */
+  /** Reschedules the alarm if needed; call this after each step of the program. */
   public void update() {
     long next = deadline.getAsLong();
     // Nearly every message postpones a deadline; a new timer for each would slow the simulation.

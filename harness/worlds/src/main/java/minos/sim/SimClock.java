@@ -14,18 +14,18 @@ final class SimClock implements NodeClock {
 
   private final Time time;
   private double rate = 1;
-  private long settings;
+  private long settingGeneration;
 
   /**
    * The reading of the monotonic clock when its rate was last changed, and the true time of that
    * change.
    */
-  private long shown;
+  private long readingAtChange;
 
   private long changedAt;
 
   /** How far the wall clock is ahead of the monotonic one. */
-  private long wallAhead;
+  private long wallOffsetNanos;
 
   SimClock(Time time) {
     this.time = time;
@@ -34,59 +34,60 @@ final class SimClock implements NodeClock {
   /** The monotonic clock of this machine, in nanoseconds. */
   long monotonicNanos() {
     long since = time.nanos() - changedAt;
-    return shown + (rate == 1 ? since : (long) (since * rate));
+    return readingAtChange + (rate == 1 ? since : (long) (since * rate));
   }
 
   long wallNanos() {
-    return monotonicNanos() + wallAhead;
+    return monotonicNanos() + wallOffsetNanos;
   }
 
   /** Converts a duration on this clock to a duration in true time. */
-  long really(long nanos) {
+  long toTrueNanos(long nanos) {
     return rate == 1 ? nanos : (long) Math.ceil(nanos / rate);
   }
 
   @Override
   public Evidence set(ClockSetting wanted) {
-    settings++;
+    settingGeneration++;
     switch (wanted) {
       case ClockSetting.Right() -> {
-        runAt(1);
-        beAhead(0);
+        setRate(1);
+        setWallOffset(0);
       }
       case ClockSetting.Jump(long millis) -> {
-        runAt(1);
-        beAhead(millis);
+        setRate(1);
+        setWallOffset(millis);
       }
       case ClockSetting.Strobe strobe -> {
-        runAt(1);
-        flip(strobe, true, settings);
+        setRate(1);
+        flip(strobe, true, settingGeneration);
       }
-      case ClockSetting.Rate(double factor) -> runAt(factor);
+      case ClockSetting.Rate(double factor) -> setRate(factor);
     }
     return Evidence.of(
         "wall clock %+d ms, clocks run at %s times the normal rate"
             .formatted(offsetMillis(), rate));
   }
 
-  private void runAt(double factor) {
+  private void setRate(double factor) {
     if (!(factor > 0 && Double.isFinite(factor))) {
       throw new IllegalArgumentException("the rate of a clock must be above 0, not " + factor);
     }
-    shown = monotonicNanos();
+    readingAtChange = monotonicNanos();
     changedAt = time.nanos();
     rate = factor;
   }
 
-  private void beAhead(long millis) {
-    wallAhead = time.nanos() + millis * NANOS_PER_MILLI - monotonicNanos();
+  private void setWallOffset(long millis) {
+    wallOffsetNanos = time.nanos() + millis * NANOS_PER_MILLI - monotonicNanos();
   }
 
   /** Switches the wall clock between right and wrong until it is set again. */
-  private void flip(ClockSetting.Strobe strobe, boolean off, long setting) {
-    if (settings == setting) {
-      beAhead(off ? strobe.millis() : 0);
-      time.after(strobe.periodMillis() * NANOS_PER_MILLI, () -> flip(strobe, !off, setting));
+  private void flip(ClockSetting.Strobe strobe, boolean isSkewed, long generation) {
+    if (settingGeneration == generation) {
+      setWallOffset(isSkewed ? strobe.millis() : 0);
+      time.after(
+          strobe.periodMillis() * NANOS_PER_MILLI, () -> flip(strobe, !isSkewed, generation));
     }
   }
 

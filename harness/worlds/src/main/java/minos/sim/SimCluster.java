@@ -36,14 +36,14 @@ import minos.time.Time;
 public final class SimCluster<P extends SimProgram> implements Cluster {
   private final SimSystem<P> system;
   private final SimSharedState world;
-  private final SimSettings afterwards;
+  private final SimSettings healedSettings;
   private final List<String> names;
   private final List<SimNode<P>> nodes = new ArrayList<>();
 
   /**
    * Creates a cluster and starts all nodes.
    *
-   * @param afterwards settings after all faults are healed
+   * @param healedSettings settings after all faults are healed
    * @throws ClusterFailed if the program of a node crashes at its start
    */
   public SimCluster(
@@ -51,18 +51,19 @@ public final class SimCluster<P extends SimProgram> implements Cluster {
       List<String> names,
       long seed,
       SimSettings settings,
-      SimSettings afterwards,
+      SimSettings healedSettings,
       Time time)
       throws ClusterFailed {
-    this.afterwards = afterwards;
+    this.healedSettings = healedSettings;
     this.system = system;
     this.names = names.stream().sorted().toList();
     SplittableRandom random = new SplittableRandom(seed);
     SimNetwork network = new SimNetwork(time, this.names, settings, random.split());
-    PowerFailurePolicy grid = new PowerFailurePolicy(time, settings.powerLoss(), random.split());
-    this.world = new SimSharedState(time, network, grid, seed);
-    for (int place = 0; place < this.names.size(); place++) {
-      nodes.add(new SimNode<>(this.names.get(place), place, system, world, random.split()));
+    PowerFailurePolicy powerFailures =
+        new PowerFailurePolicy(time, settings.powerLoss(), random.split());
+    this.world = new SimSharedState(time, network, powerFailures, seed);
+    for (int nodeIndex = 0; nodeIndex < this.names.size(); nodeIndex++) {
+      nodes.add(new SimNode<>(this.names.get(nodeIndex), nodeIndex, system, world, random.split()));
     }
     for (SimNode<P> node : nodes) {
       try {
@@ -76,9 +77,10 @@ public final class SimCluster<P extends SimProgram> implements Cluster {
   /** Starts the cluster of a run, with the settings of {@link SimSettings#of}. */
   public static Cluster start(SimSystem<?> system, SystemUnderTest.Setup setup, Time time)
       throws ClusterFailed {
-    SimSettings afterwards = setup.deployment().swarm() ? SimSettings.CALM : SimSettings.DEFAULT;
+    SimSettings healedSettings =
+        setup.deployment().swarm() ? SimSettings.RELIABLE : SimSettings.DEFAULT;
     return new SimCluster<>(
-        system, setup.nodes(), setup.seed(), SimSettings.of(setup), afterwards, time);
+        system, setup.nodes(), setup.seed(), SimSettings.of(setup), healedSettings, time);
   }
 
   @Override
@@ -113,9 +115,9 @@ public final class SimCluster<P extends SimProgram> implements Cluster {
             },
             () -> {});
     SimClient client = system.connect(host);
-    host.runs(client);
+    host.setProgram(client);
     world.network().join(host);
-    return new Opened(client, host, world.network());
+    return new OpenClient(client, host, world.network());
   }
 
   @Override
@@ -128,7 +130,7 @@ public final class SimCluster<P extends SimProgram> implements Cluster {
     record Claim(String node, long term) {}
     List<Claim> claims = new ArrayList<>();
     for (SimNode<P> node : nodes) {
-      node.answering()
+      node.runningProgram()
           .map(system::leads)
           .orElse(OptionalLong.empty())
           .ifPresent(term -> claims.add(new Claim(node.name(), term)));
@@ -148,9 +150,9 @@ public final class SimCluster<P extends SimProgram> implements Cluster {
     return world.time().await(limit, condition);
   }
 
-  /** Calls {@code look} with the program of each node that is running and not paused. */
-  public void inspect(Consumer<P> look) {
-    nodes.forEach(node -> node.answering().ifPresent(look));
+  /** Calls the consumer with the program of each node that is running and not paused. */
+  public void inspect(Consumer<P> inspector) {
+    nodes.forEach(node -> node.runningProgram().ifPresent(inspector));
   }
 
   @Override
@@ -173,7 +175,7 @@ public final class SimCluster<P extends SimProgram> implements Cluster {
 
   @Override
   public void clearUp() {
-    world.network().become(afterwards);
+    world.network().setSettings(healedSettings);
   }
 
   @Override
@@ -183,7 +185,7 @@ public final class SimCluster<P extends SimProgram> implements Cluster {
 
   @Override
   public Optional<Sighting> sighting() {
-    return Optional.ofNullable(world.sighting().get()).or(system::sighting);
+    return Optional.ofNullable(world.firstViolation().get()).or(system::sighting);
   }
 
   @Override
@@ -221,7 +223,8 @@ public final class SimCluster<P extends SimProgram> implements Cluster {
     nodes.forEach(SimNode::endWithCluster);
   }
 
-  private record Opened(SimClient client, SimProcess host, SimNetwork network) implements Client {
+  private record OpenClient(SimClient client, SimProcess host, SimNetwork network)
+      implements Client {
     @Override
     public void invoke(Op invocation, Consumer<Completion> done) {
       client.invoke(invocation, done);

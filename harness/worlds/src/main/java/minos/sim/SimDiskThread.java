@@ -10,7 +10,7 @@ import minos.disk.SimulatedDisk;
 import minos.disk.SimulatedDisk.Work;
 
 /**
- * Stands for the threads on which a program writes, so that it handles messages during an fsync.
+ * Simulates a program's disk writer threads, so that the program handles messages during an fsync.
  * Work that fails ends the process.
  */
 public final class SimDiskThread {
@@ -42,10 +42,10 @@ public final class SimDiskThread {
   }
 
   /**
-   * Runs work now, such as an append to a log, and {@code durable} when its fsyncs have taken
-   * effect. A power loss in between may take what it wrote.
+   * Runs work now, such as an append to a log, and runs {@code durable} when its fsyncs have taken
+   * effect. A power loss in between may lose the written data.
    *
-   * @throws IllegalStateException if the commit before has not ended
+   * @throws IllegalStateException if the previous commit has not ended
    */
   public void commit(Work work, Runnable durable) {
     if (isCommitting) {
@@ -67,8 +67,8 @@ public final class SimDiskThread {
   }
 
   /**
-   * Runs work beside the commits, such as a step of a snapshot: after all work that was queued
-   * before, and the time of one fsync.
+   * Queues work that runs independently of commits, such as a step of a snapshot. It runs after all
+   * earlier queued work, plus the duration of one fsync.
    */
   public void queue(Work work) {
     queued.addLast(work);

@@ -14,7 +14,7 @@ final class SimMachine implements Resources {
   private final Time time;
   private final SimClock clock;
   private final SimulatedDisk disk;
-  private double share = 1;
+  private double cpuShare = 1;
   private long busyUntil;
 
   SimMachine(Time time, SimulatedDisk disk) {
@@ -33,12 +33,12 @@ final class SimMachine implements Resources {
 
   /** Whether its CPU is limited. */
   boolean isSlow() {
-    return share < 1;
+    return cpuShare < 1;
   }
 
   /** Handles a message after all earlier ones, as fast as the CPU limit allows. */
-  void work(Runnable message) {
-    busyUntil = Math.max(time.nanos(), busyUntil) + (long) (MESSAGE_NANOS / share);
+  void scheduleOnCpu(Runnable message) {
+    busyUntil = Math.max(time.nanos(), busyUntil) + (long) (MESSAGE_NANOS / cpuShare);
     time.after(busyUntil - time.nanos(), message);
   }
 
@@ -47,10 +47,10 @@ final class SimMachine implements Resources {
     if (!(wanted > 0)) {
       throw new IllegalArgumentException("the share of a processor must be above 0, not " + wanted);
     }
-    share = Math.min(1, wanted);
+    cpuShare = Math.min(1, wanted);
     return Evidence.of(
         isSlow()
-            ? "each message takes %d us of CPU time".formatted((long) (100 / share))
+            ? "each message takes %d us of CPU time".formatted((long) (100 / cpuShare))
             : "no CPU limit");
   }
 

@@ -23,24 +23,27 @@ final class SimNetwork {
   private final List<String> nodes;
   private SimSettings settings;
   private final RandomGenerator random;
-  private ExtraDelayGenerator biased;
+  private ExtraDelayGenerator extraDelays;
 
   /** The running process of each name; never iterated, since its order is not deterministic. */
   private final Map<String, SimProcess> processes = new HashMap<>();
 
   private final FaultyLinks links;
   private @Nullable Consumer<Traced> viewer;
-  private long sent;
+  private long sentCount;
 
   SimNetwork(Time time, List<String> nodes, SimSettings settings, RandomGenerator random) {
     this.time = time;
     this.nodes = nodes;
     this.settings = settings;
     this.random = random;
-    this.biased = new ExtraDelayGenerator(settings.bias(), nodes.size(), random);
+    this.extraDelays = new ExtraDelayGenerator(settings.extraDelay(), nodes.size(), random);
     this.links =
         new FaultyLinks(
-            nodes, () -> this.settings.tcp().resend(), time::nanos, "the simulated network");
+            nodes,
+            () -> this.settings.tcp().retransmitDelay(),
+            time::nanos,
+            "the simulated network");
   }
 
   List<String> nodes() {
@@ -57,9 +60,9 @@ final class SimNetwork {
   }
 
   /** Changes the settings for all messages that are sent from now on. */
-  void become(SimSettings other) {
+  void setSettings(SimSettings other) {
     settings = other;
-    biased = new ExtraDelayGenerator(other.bias(), nodes.size(), random);
+    extraDelays = new ExtraDelayGenerator(other.extraDelay(), nodes.size(), random);
   }
 
   void join(SimProcess process) {
@@ -72,8 +75,9 @@ final class SimNetwork {
     process
         .callers()
         .values()
-        .forEach(
-            caller -> tell(caller, process.place(), () -> caller.disconnected(process.name())));
+        .forEach(caller ->
+            notifyAfterDelay(
+                caller, process.nodeIndex(), () -> caller.disconnected(process.name())));
   }
 
   /** Reports every message and event from now on. */
@@ -82,59 +86,65 @@ final class SimNetwork {
   }
 
   /** Reports a log line of a process. */
-  void noted(String process, Supplier<String> line) {
-    seen(() -> new Traced.Noted(time.nanos(), process, line.get()));
+  void traceLogLine(String process, Supplier<String> line) {
+    emitTrace(() -> new Traced.Noted(time.nanos(), process, line.get()));
   }
 
   /** Reports an event to the viewer; creates the event only if there is a viewer. */
-  private void seen(Supplier<Traced> event) {
+  private void emitTrace(Supplier<Traced> event) {
     if (viewer != null) {
       viewer.accept(event.get());
     }
   }
 
-  private void dropped(Packet packet, String why) {
-    seen(() -> new Traced.Dropped(time.nanos(), packet.number, why));
+  private void traceDrop(Packet packet, String why) {
+    emitTrace(() -> new Traced.Dropped(time.nanos(), packet.number, why));
   }
 
   void send(SimProcess from, String to, Object message) {
     @Nullable SimProcess target = processes.get(to);
-    int place = placeOf(to, target);
+    int nodeIndex = nodeIndexOf(to, target);
     boolean betweenNodes =
-        from.place() != PartitionPacketFilter.CLIENTS && place != PartitionPacketFilter.CLIENTS;
+        from.nodeIndex() != PartitionPacketFilter.CLIENTS
+            && nodeIndex != PartitionPacketFilter.CLIENTS;
     Packet packet =
         new Packet(
-            sent++, from, to, target, message, betweenNodes && chance(settings.tcp().retried()));
-    from.sends(to, packet.number);
-    seen(() -> new Traced.Sent(time.nanos(), packet.number, from.name(), to, message));
+            sentCount++,
+            from,
+            to,
+            target,
+            message,
+            betweenNodes && chance(settings.tcp().partitionRetryRate()));
+    from.recordSend(to, packet.number);
+    emitTrace(() -> new Traced.Sent(time.nanos(), packet.number, from.name(), to, message));
     if (betweenNodes && chance(settings.loss())) {
-      dropped(packet, "lost");
+      traceDrop(packet, "lost");
       return;
     }
     if (!betweenNodes && chance(settings.resets())) {
-      dropped(packet, "connection reset");
+      traceDrop(packet, "connection reset");
       reset(from, to, target);
       return;
     }
-    travel(packet, place);
+    transmit(packet, nodeIndex);
     if (betweenNodes && chance(settings.duplication())) {
-      travel(packet, place);
+      transmit(packet, nodeIndex);
     }
   }
 
-  private void travel(Packet packet, int place) {
-    int source = packet.from.place();
-    if (source == PartitionPacketFilter.CLIENTS || place == PartitionPacketFilter.CLIENTS) {
-      packet.leaves(travelNanos());
+  private void transmit(Packet packet, int nodeIndex) {
+    int source = packet.from.nodeIndex();
+    if (source == PartitionPacketFilter.CLIENTS || nodeIndex == PartitionPacketFilter.CLIENTS) {
+      packet.scheduleArrival(travelNanos());
       return;
     }
-    long usual = travelNanos() + biased.waitNanos(source, time.nanos());
-    List<Long> fate = links.fate(source, place, random);
-    for (long more : fate) {
-      packet.leaves(usual + more);
+    long latencyNanos = travelNanos() + extraDelays.drawDelayNanos(source, time.nanos());
+    List<Long> extraDelayPerCopy = links.drawDelays(source, nodeIndex, random);
+    for (long extraNanos : extraDelayPerCopy) {
+      packet.scheduleArrival(latencyNanos + extraNanos);
     }
-    if (fate.isEmpty()) {
-      dropped(packet, "disturbed");
+    if (extraDelayPerCopy.isEmpty()) {
+      traceDrop(packet, "disturbed");
     }
   }
 
@@ -143,24 +153,26 @@ final class SimNetwork {
    * client is notified.
    */
   private void reset(SimProcess from, String to, @Nullable SimProcess target) {
-    if (from.place() == PartitionPacketFilter.CLIENTS) {
-      tell(from, placeOf(to, target), () -> from.disconnected(to));
+    if (from.nodeIndex() == PartitionPacketFilter.CLIENTS) {
+      notifyAfterDelay(from, nodeIndexOf(to, target), () -> from.disconnected(to));
     } else if (target != null) {
-      tell(target, from.place(), () -> target.disconnected(from.name()));
+      notifyAfterDelay(target, from.nodeIndex(), () -> target.disconnected(from.name()));
     }
   }
 
   private long travelNanos() {
     long travel = settings.network().draw(random);
-    return chance(settings.tcp().resent()) ? travel + settings.tcp().resend().draw(random) : travel;
+    return chance(settings.tcp().retransmitRate())
+        ? travel + settings.tcp().retransmitDelay().draw(random)
+        : travel;
   }
 
   /**
    * The index of the receiver, even if it is a node without a process: a partition drops messages
    * to dead nodes, too.
    */
-  private int placeOf(String name, @Nullable SimProcess process) {
-    return process == null ? nodes.indexOf(name) : process.place();
+  private int nodeIndexOf(String name, @Nullable SimProcess process) {
+    return process == null ? nodes.indexOf(name) : process.nodeIndex();
   }
 
   private boolean chance(double share) {
@@ -169,41 +181,42 @@ final class SimNetwork {
 
   private void arrive(Packet packet) {
     @Nullable SimProcess target = processes.get(packet.to);
-    int source = packet.from.place();
-    int place = placeOf(packet.to, target);
-    if (!links.passes(source, place)) {
-      links.countDropped(source, place);
+    int source = packet.from.nodeIndex();
+    int nodeIndex = nodeIndexOf(packet.to, target);
+    if (!links.passes(source, nodeIndex)) {
+      links.countDropped(source, nodeIndex);
       if (packet.isRetried && !links.rejects()) {
         packet.retry();
         return;
       }
-      dropped(packet, "cut");
+      traceDrop(packet, "cut");
       if (links.rejects()) {
         // The reset comes from the receiver's kernel, and passes the partition.
         time.after(settings.network().draw(random), () -> packet.from.disconnected(packet.to));
       }
     } else if (target != null && (packet.target == null || packet.target == target)) {
-      seen(() -> new Traced.Received(time.nanos(), packet.number));
+      emitTrace(() -> new Traced.Received(time.nanos(), packet.number));
       target.receive(packet.from, packet.message);
     } else if (packet.target == null) {
-      dropped(packet, "receiver down");
-      tell(packet.from, place, () -> packet.from.unreachable(packet.to, packet.number));
+      traceDrop(packet, "receiver down");
+      notifyAfterDelay(
+          packet.from, nodeIndex, () -> packet.from.unreachable(packet.to, packet.number));
     } else {
-      dropped(packet, "receiver restarted");
-      // Otherwise it was already notified when that process ended.
+      traceDrop(packet, "receiver restarted");
+      // Otherwise the sender was already notified when the receiver's process ended.
       if (!packet.target.callers().containsKey(packet.from.name())) {
-        tell(packet.from, place, () -> packet.from.disconnected(packet.to));
+        notifyAfterDelay(packet.from, nodeIndex, () -> packet.from.disconnected(packet.to));
       }
     }
   }
 
   /** Notifies a process after a network delay, unless a partition drops the notification. */
-  private void tell(SimProcess caller, int place, Runnable news) {
+  private void notifyAfterDelay(SimProcess caller, int nodeIndex, Runnable notification) {
     time.after(
         settings.network().draw(random),
         () -> {
-          if (links.passes(place, caller.place())) {
-            news.run();
+          if (links.passes(nodeIndex, caller.nodeIndex())) {
+            notification.run();
           }
         });
   }
@@ -223,7 +236,7 @@ final class SimNetwork {
     private final Object message;
     private final long sentNanos = time.nanos();
 
-    /** Whether the message arrives after a partition that stops it. */
+    /** Whether the message is retransmitted until a partition that blocks it has healed. */
     private final boolean isRetried;
 
     Packet(
@@ -241,9 +254,9 @@ final class SimNetwork {
       this.isRetried = isRetried;
     }
 
-    void leaves(long nanos) {
+    void scheduleArrival(long nanos) {
       if (target != null) {
-        target.expects();
+        target.incrementInTransit();
       }
       time.after(nanos, this);
     }
@@ -253,7 +266,8 @@ final class SimNetwork {
      * sender has ended by then.
      */
     void retry() {
-      long pause = Math.max(settings.tcp().resend().draw(random), time.nanos() - sentNanos);
+      long pause =
+          Math.max(settings.tcp().retransmitDelay().draw(random), time.nanos() - sentNanos);
       // Meanwhile it does not count as in transit: the sender's memory holds it, not the network.
       time.after(
           pause,
@@ -261,7 +275,7 @@ final class SimNetwork {
             if (processes.get(from.name()) == from) {
               arrive(this);
             } else {
-              dropped(this, "sender ended");
+              traceDrop(this, "sender ended");
             }
           });
     }
@@ -269,7 +283,7 @@ final class SimNetwork {
     @Override
     public void run() {
       if (target != null) {
-        target.arrived();
+        target.decrementInTransit();
       }
       arrive(this);
     }

@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 /** A simulated node: a disk, a log, and a process that can be killed and restarted. */
 final class SimNode<P extends SimProgram> implements Node {
   private final String name;
-  private final int place;
+  private final int nodeIndex;
   private final SimSystem<P> system;
   private final SimSharedState world;
   private final RandomGenerator random;
@@ -31,15 +31,19 @@ final class SimNode<P extends SimProgram> implements Node {
 
   private @Nullable SimProcess process;
   private @Nullable P program;
-  private int lives;
+  private int incarnation;
   private final List<String> deaths = new ArrayList<>();
   private OptionalLong firstDeath = OptionalLong.empty();
   private boolean mayEnd;
 
   SimNode(
-      String name, int place, SimSystem<P> system, SimSharedState world, RandomGenerator random) {
+      String name,
+      int nodeIndex,
+      SimSystem<P> system,
+      SimSharedState world,
+      RandomGenerator random) {
     this.name = name;
-    this.place = place;
+    this.nodeIndex = nodeIndex;
     this.system = system;
     this.world = world;
     this.random = random;
@@ -67,7 +71,7 @@ final class SimNode<P extends SimProgram> implements Node {
   }
 
   /** The program of the node, if its process is running and not paused; otherwise empty. */
-  Optional<P> answering() {
+  Optional<P> runningProgram() {
     return state() == State.RUNNING ? Optional.ofNullable(program) : Optional.empty();
   }
 
@@ -79,24 +83,24 @@ final class SimNode<P extends SimProgram> implements Node {
   @Override
   public void start() throws FaultNotInjected {
     if (process == null) {
-      lives++;
-      say("starts, life " + lives);
+      incarnation++;
+      logEvent("starts, life " + incarnation);
       SimProcess booting =
           new SimProcess(
-              new SimProcess.Identity(name, place, lives, log, machine),
+              new SimProcess.Identity(name, nodeIndex, incarnation, log, machine),
               world,
-              this::diedBecause,
+              this::handleCrash,
               this::checkInvariants);
       machine.disk().beginInstantFsyncs();
       process = booting;
       try {
         P booted = system.boot(booting);
         booting.throwIfCrashed();
-        booting.runs(booted);
+        booting.setProgram(booted);
         program = booted;
         world.network().join(booting);
       } catch (IOException | RuntimeException | AssertionError e) {
-        diedBecause(e);
+        handleCrash(e);
         throw new FaultNotInjected(name + " crashed at its start: " + e, e);
       }
       checkInvariants();
@@ -110,12 +114,12 @@ final class SimNode<P extends SimProgram> implements Node {
   @Override
   public void kill() {
     if (process != null) {
-      kill(process, world.grid().failsNow());
+      kill(process, world.powerFailures().failsNow());
     }
   }
 
   private void kill(SimProcess killed, boolean losesPower) {
-    say(
+    logEvent(
         losesPower
             ? "killed by a power loss; writes not yet fsynced are lost"
             : "killed; its writes are kept");
@@ -136,7 +140,7 @@ final class SimNode<P extends SimProgram> implements Node {
   @Override
   public void stop() {
     if (process != null) {
-      say("stopped");
+      logEvent("stopped");
       end(process);
     }
   }
@@ -154,7 +158,7 @@ final class SimNode<P extends SimProgram> implements Node {
   @Override
   public Saboteur saboteur() {
     return order -> {
-      SabotagedDisk.Report report = machine.disk().obey(order);
+      SabotagedDisk.Report report = machine.disk().execute(order);
       return new Saboteur.Report(
           report.disk(),
           report.armed(),
@@ -179,7 +183,7 @@ final class SimNode<P extends SimProgram> implements Node {
    * as well.
    */
   private void checkInvariants() {
-    if (program == null || world.sighting().get() != null) {
+    if (program == null || world.firstViolation().get() != null) {
       return;
     }
     try {
@@ -189,13 +193,13 @@ final class SimNode<P extends SimProgram> implements Node {
           (e instanceof AssertionError ? String.valueOf(e.getMessage()) : "its check failed: " + e)
               .split(": ", 2);
       world
-          .sighting()
+          .firstViolation()
           .set(
               new Sighting(
                   parts.length == 2 ? parts[0] : "after a step of " + name,
                   parts[parts.length - 1],
                   world.time().nanos()));
-      say("violated an invariant: " + e.getMessage());
+      logEvent("violated an invariant: " + e.getMessage());
     }
   }
 
@@ -204,15 +208,15 @@ final class SimNode<P extends SimProgram> implements Node {
     if (process != null) {
       throw new FaultNotInjected(name + " is running, so its files cannot be changed");
     }
-    return stored();
+    return storedFiles();
   }
 
   @Override
   public boolean hasFile(StoredFiles.Kind kind) throws FaultNotInjected {
-    return !stored().list(kind).isEmpty();
+    return !storedFiles().list(kind).isEmpty();
   }
 
-  private StoredFiles stored() {
+  private StoredFiles storedFiles() {
     return new SimStoredFiles(
         machine.disk().files(), system::roleOf, () -> system.onFilesChanged(name));
   }
@@ -233,14 +237,14 @@ final class SimNode<P extends SimProgram> implements Node {
     if (process == null) {
       throw new FaultNotInjected(name + " is not running, so it cannot be paused");
     }
-    say("paused");
+    logEvent("paused");
     process.pause();
   }
 
   @Override
   public void resume() {
     if (process != null && process.state() == State.PAUSED) {
-      say("resumed");
+      logEvent("resumed");
       process.resume();
     }
   }
@@ -256,19 +260,19 @@ final class SimNode<P extends SimProgram> implements Node {
    * Ends the process after its program has thrown an exception; its writes are kept, unless the
    * crash simulates a power loss.
    */
-  private void diedBecause(Throwable cause) {
+  private void handleCrash(Throwable cause) {
     SimProcess dead = process;
     if (cause instanceof SimulatedCrashException && dead != null) {
-      kill(dead, world.grid().failsNow());
-      say(String.valueOf(cause.getMessage()));
+      kill(dead, world.powerFailures().failsNow());
+      logEvent(String.valueOf(cause.getMessage()));
       return;
     }
-    say("crashed: " + cause);
+    logEvent("crashed: " + cause);
     if (!mayEnd) {
       firstDeath = deaths.isEmpty() ? OptionalLong.of(world.time().nanos()) : firstDeath;
       deaths.add("%s crashed at %.1f s: %s".formatted(name, world.time().nanos() / 1e9, cause));
       for (StackTraceElement frame : cause.getStackTrace()) {
-        say("  at " + frame);
+        logEvent("  at " + frame);
       }
     }
     if (dead != null) {
@@ -283,7 +287,7 @@ final class SimNode<P extends SimProgram> implements Node {
     world.network().leave(ending);
   }
 
-  private void say(String text) {
+  private void logEvent(String text) {
     log.add(world.time().nanos(), "-- " + name + " " + text);
   }
 }

@@ -25,14 +25,14 @@ final class SimProcess implements SimProgramEnvironment {
    * The maximum number of messages in transit to a process; with more, a real process would run out
    * of memory.
    */
-  private static final int UNDER_WAY_MAX = 100_000;
+  private static final int MAX_IN_TRANSIT = 100_000;
 
   private final Identity identity;
   private final SimSharedState world;
   private final RandomGenerator random;
   private final long clockOrigin;
-  private final Consumer<Throwable> failed;
-  private final Runnable stepped;
+  private final Consumer<Throwable> onFailure;
+  private final Runnable afterStep;
 
   /** For each blocking fsync in progress, what the program has sent after it. */
   private final ArrayDeque<List<Runnable>> fsyncs = new ArrayDeque<>();
@@ -40,7 +40,7 @@ final class SimProcess implements SimProgramEnvironment {
   private long blockedUntil;
   private @Nullable Disk disk;
   private @Nullable SimDiskThread diskThread;
-  private @Nullable RuntimeException crashed;
+  private @Nullable RuntimeException crashCause;
 
   /** Tasks that became due while the process was paused or blocked, in order. */
   private final ArrayDeque<Runnable> waiting = new ArrayDeque<>();
@@ -53,29 +53,31 @@ final class SimProcess implements SimProgramEnvironment {
 
   private @Nullable SimProgram program;
   private Node.State state = Node.State.RUNNING;
-  private int underWay;
+  private int inTransit;
 
   /**
-   * @param failed called if the program throws, before the process ends
-   * @param stepped called after each step that it survives
+   * Creates a process without a program.
+   *
+   * @param onFailure called if the program throws, before the process ends
+   * @param afterStep called after each step that does not throw
    */
   SimProcess(
-      Identity identity, SimSharedState world, Consumer<Throwable> failed, Runnable stepped) {
-    this.stepped = stepped;
+      Identity identity, SimSharedState world, Consumer<Throwable> onFailure, Runnable afterStep) {
+    this.afterStep = afterStep;
     this.identity = identity;
     this.world = world;
-    this.failed = failed;
+    this.onFailure = onFailure;
     this.random = new SplittableRandom(identity.seed(world.seed()));
     this.clockOrigin = random.nextLong(3_600_000_000_000L);
   }
 
   /** Sets the program that receives the messages of this process. */
-  void runs(SimProgram booted) {
+  void setProgram(SimProgram booted) {
     program = booted;
   }
 
-  int place() {
-    return identity.place;
+  int nodeIndex() {
+    return identity.nodeIndex;
   }
 
   Node.State state() {
@@ -107,21 +109,24 @@ final class SimProcess implements SimProgramEnvironment {
     waiting.clear();
   }
 
-  /** Counts a message that is in transit to this process, until {@link #arrived} is called. */
-  void expects() {
-    underWay++;
+  /**
+   * Counts a message that is in transit to this process, until {@link #decrementInTransit} is
+   * called.
+   */
+  void incrementInTransit() {
+    inTransit++;
   }
 
-  void arrived() {
-    underWay--;
+  void decrementInTransit() {
+    inTransit--;
   }
 
   void receive(SimProcess from, Object message) {
     callers.put(from.name(), from);
     Runnable task =
-        underWay > UNDER_WAY_MAX ? this::crashByFlood : () -> deliver(from.name(), message);
+        inTransit > MAX_IN_TRANSIT ? this::crashByFlood : () -> deliver(from.name(), message);
     if (identity.machine.isSlow()) {
-      identity.machine.work(() -> run(task));
+      identity.machine.scheduleOnCpu(() -> run(task));
     } else {
       run(task);
     }
@@ -143,8 +148,9 @@ final class SimProcess implements SimProgramEnvironment {
   }
 
   /**
-   * Notifies the program that a message found no process, unless it has sent another one to the
-   * same peer since: that one may arrive, so the program must not give it up as never received.
+   * Notifies the program that a message found no process, unless the program has since sent another
+   * message to the same peer. The later message may arrive, so the program must not treat it as
+   * never received.
    */
   void unreachable(String peer, long message) {
     if (Objects.equals(lastSent.get(peer), message)) {
@@ -152,13 +158,13 @@ final class SimProcess implements SimProgramEnvironment {
     }
   }
 
-  void sends(String peer, long message) {
+  void recordSend(String peer, long message) {
     lastSent.put(peer, message);
   }
 
   private void crashByFlood() {
     throw new IllegalStateException(
-        "%,d messages are in transit to %s at once".formatted(underWay, name()));
+        "%,d messages are in transit to %s at once".formatted(inTransit, name()));
   }
 
   private SimProgram program() {
@@ -172,7 +178,7 @@ final class SimProcess implements SimProgramEnvironment {
     switch (state) {
       case RUNNING -> {
         if (fsyncs.isEmpty()) {
-          attempt(task);
+          runStep(task);
         } else {
           waiting.add(task);
         }
@@ -182,27 +188,27 @@ final class SimProcess implements SimProgramEnvironment {
     }
   }
 
-  private void attempt(Runnable task) {
+  private void runStep(Runnable task) {
     try {
       task.run();
       throwIfCrashed();
     } catch (RuntimeException | AssertionError e) {
-      failed.accept(crashed == null ? e : crashed);
+      onFailure.accept(crashCause == null ? e : crashCause);
       return;
     }
-    stepped.run();
+    afterStep.run();
   }
 
   void throwIfCrashed() {
-    if (crashed != null) {
-      throw crashed;
+    if (crashCause != null) {
+      throw crashCause;
     }
   }
 
   @Override
   public void crash(Exception cause) {
-    if (crashed == null) {
-      crashed =
+    if (crashCause == null) {
+      crashCause =
           cause instanceof RuntimeException unchecked
               ? unchecked
               : new IllegalStateException(cause.toString(), cause);
@@ -244,7 +250,7 @@ final class SimProcess implements SimProgramEnvironment {
     try {
       identity.machine.disk().finishFsyncs();
     } catch (IOException | RuntimeException e) {
-      failed.accept(e);
+      onFailure.accept(e);
       return;
     }
     fsyncs.remove().forEach(Runnable::run);
@@ -265,14 +271,14 @@ final class SimProcess implements SimProgramEnvironment {
   public Time.Timer after(long delayNanos, Runnable task) {
     world.requireLoopThread(name(), "after");
     Alarm alarm = new Alarm(task);
-    world.time().after(identity.machine.clock().really(delayNanos), alarm);
+    world.time().after(identity.machine.clock().toTrueNanos(delayNanos), alarm);
     return alarm;
   }
 
   @Override
   public void send(String to, Object message) {
     world.requireLoopThread(name(), "send");
-    if (crashed != null) {
+    if (crashCause != null) {
       return;
     }
     if (fsyncs.isEmpty()) {
@@ -283,7 +289,7 @@ final class SimProcess implements SimProgramEnvironment {
   }
 
   private long drawFsyncNanos() {
-    return world.settings().force().draw(random) + identity.machine.disk().slowNanos();
+    return world.settings().fsyncDelay().draw(random) + identity.machine.disk().fsyncDelayNanos();
   }
 
   @Override
@@ -299,7 +305,7 @@ final class SimProcess implements SimProgramEnvironment {
   @Override
   public void write(String file, Supplier<String> line) {
     identity.log.write(file, line);
-    world.network().noted(name(), line);
+    world.network().traceLogLine(name(), line);
   }
 
   @Override
@@ -310,16 +316,17 @@ final class SimProcess implements SimProgramEnvironment {
   /**
    * The identity of a process.
    *
-   * @param place index of the node, or {@link PartitionPacketFilter#CLIENTS}
-   * @param life number of the process among those of this name, from 1
+   * @param nodeIndex index of the node, or {@link PartitionPacketFilter#CLIENTS}
+   * @param incarnation number of the process among those of this name, from 1
    */
-  record Identity(String name, int place, int life, SimLogFiles log, SimMachine machine) {
+  record Identity(
+      String name, int nodeIndex, int incarnation, SimLogFiles log, SimMachine machine) {
     /**
      * The random seed of this process; it depends only on the cluster's seed, the name of the node
      * and the number of its restarts.
      */
     long seed(long seedOfCluster) {
-      return mix(mix(seedOfCluster + name.hashCode()) + life);
+      return mix(mix(seedOfCluster + name.hashCode()) + incarnation);
     }
 
     private static long mix(long bits) {

@@ -38,8 +38,8 @@ public interface SimProgramEnvironment {
   void send(String to, Object message);
 
   /**
-   * The disk of this node, which outlives the process. An fsync blocks: what the program sends
-   * after it leaves when it is over, and no other step runs meanwhile.
+   * The disk of this node, which outlives the process. An fsync blocks the process: later messages
+   * are sent only when the fsync completes, and no other step runs meanwhile.
    */
   Disk disk();
 
@@ -49,8 +49,8 @@ public interface SimProgramEnvironment {
   SimDiskThread diskThread();
 
   /**
-   * Ends the process after this step, as an exception of the step does; it sends nothing more. For
-   * callbacks whose exceptions a library would swallow.
+   * Ends the process after this step, as if the step had thrown; the process sends nothing more.
+   * For callbacks whose exceptions a library would swallow.
    */
   void crash(Exception cause);
 

@@ -37,7 +37,7 @@ public final class SimRequest {
     return op.value();
   }
 
-  /** The whole invocation, as the history has it. */
+  /** The whole invocation, as recorded in the history. */
   public Op op() {
     return op;
   }

@@ -25,8 +25,8 @@ final class SimRequestClient implements SimClient {
   private record Open(Op op, String node, Consumer<Completion> done, Time.Timer timeout) {}
 
   private final SimProgramEnvironment host;
-  private @Nullable Open open;
-  private long requests;
+  private @Nullable Open pending;
+  private long lastRequestNumber;
 
   SimRequestClient(SimProgramEnvironment host) {
     this.host = host;
@@ -37,21 +37,21 @@ final class SimRequestClient implements SimClient {
     List<String> nodes = host.nodes();
     String node =
         nodes.get(Client.position(invocation, nodes, host.random().nextInt(nodes.size())));
-    open =
+    pending =
         new Open(
             invocation,
             node,
             done,
             host.after(TIMEOUT_NANOS, () -> giveUp(node, Op.Type.INFO, "timeout")));
-    host.send(node, new Request(++requests, invocation));
+    host.send(node, new Request(++lastRequestNumber, invocation));
   }
 
   @Override
   public void receive(String from, Object message) {
-    if (open != null
+    if (pending != null
         && message instanceof Response(long number, Completion completion)
-        && number == requests) {
-      finish(open, completion);
+        && number == lastRequestNumber) {
+      finish(pending, completion);
     }
   }
 
@@ -66,20 +66,21 @@ final class SimRequestClient implements SimClient {
   }
 
   private void giveUp(String node, Op.Type type, String why) {
-    if (open != null && open.node.equals(node)) {
-      finish(open, new Completion(type, open.op.value(), Map.of("error", why)));
+    if (pending != null && pending.node.equals(node)) {
+      finish(pending, new Completion(type, pending.op.value(), Map.of("error", why)));
     }
   }
 
   private void finish(Open ended, Completion completion) {
-    open = null;
+    pending = null;
     ended.timeout.cancel();
     Map<String, Object> extra = new TreeMap<>(completion.extra());
     extra.put("node", ended.node);
-    boolean isHarmless =
+    boolean isIndeterminateRead =
         completion.type() == Op.Type.INFO && List.of("read", "get").contains(ended.op.f());
     ended.done.accept(
-        new Completion(isHarmless ? Op.Type.FAIL : completion.type(), completion.value(), extra));
+        new Completion(
+            isIndeterminateRead ? Op.Type.FAIL : completion.type(), completion.value(), extra));
   }
 
   @Override

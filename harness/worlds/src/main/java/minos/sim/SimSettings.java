@@ -15,10 +15,10 @@ import minos.link.Fractions;
  * @param resets fraction of the messages to and from clients that are lost because their connection
  *     breaks; the client is notified
  * @param duplication fraction of the messages between nodes that arrive twice
- * @param force duration of an fsync
+ * @param fsyncDelay duration of an fsync
  * @param powerLoss fraction of kills that are power losses, which lose all writes not yet fsynced;
  *     other kills keep them, as kill -9 does
- * @param bias which messages between nodes are delayed further
+ * @param extraDelay which messages between nodes are delayed further
  */
 public record SimSettings(
     DelayDistribution network,
@@ -26,16 +26,16 @@ public record SimSettings(
     double loss,
     double resets,
     double duplication,
-    DelayDistribution force,
+    DelayDistribution fsyncDelay,
     double powerLoss,
-    ExtraDelayRule bias) {
+    ExtraDelayRule extraDelay) {
 
   /**
    * A reliable data centre: messages take 0.2 to 1 ms, one in fifty up to 10 ms, and all arrive; an
    * fsync takes 1 to 5 ms, as on a network volume, one in fifty up to 50 ms; every other kill is a
    * power loss.
    */
-  public static final SimSettings CALM =
+  public static final SimSettings RELIABLE =
       new SimSettings(
           new DelayDistribution(200_000, 1_000_000, 0.02, 10_000_000),
           new Retransmission(0, new DelayDistribution(200_000_000, 400_000_000, 0, 400_000_000), 0),
@@ -47,19 +47,20 @@ public record SimSettings(
           ExtraDelayRule.NONE);
 
   /**
-   * A less reliable data centre: as {@link #CALM}, but one message in a thousand is retransmitted
-   * after 200 to 400 ms, and one in five hundred is lost, so that clients have to retry.
+   * A less reliable data centre: as {@link #RELIABLE}, but one message in a thousand is
+   * retransmitted after 200 to 400 ms, and one in five hundred is lost, so that clients have to
+   * retry.
    */
   public static final SimSettings DEFAULT =
       new SimSettings(
-          CALM.network,
-          new Retransmission(0.001, CALM.tcp.resend(), 0),
+          RELIABLE.network,
+          new Retransmission(0.001, RELIABLE.tcp.retransmitDelay(), 0),
           0.002,
           0.002,
-          CALM.duplication,
-          CALM.force,
-          CALM.powerLoss,
-          CALM.bias);
+          RELIABLE.duplication,
+          RELIABLE.fsyncDelay,
+          RELIABLE.powerLoss,
+          RELIABLE.extraDelay);
 
   public SimSettings {
     Fractions.require("loss", loss);
@@ -72,7 +73,7 @@ public record SimSettings(
    * The settings of a run: drawn from its seed with {@code --swarm}, otherwise {@link #DEFAULT}.
    */
   public static SimSettings of(SystemUnderTest.Setup setup) {
-    return setup.deployment().swarm() ? RandomSimSettings.drawn(setup.seed()) : DEFAULT;
+    return setup.deployment().swarm() ? RandomSimSettings.fromSeed(setup.seed()) : DEFAULT;
   }
 
   /** Describes the settings in words, for the report of a run. */
@@ -82,16 +83,16 @@ public record SimSettings(
         "simulated-network",
         "messages take %s; %s are lost, %s retransmitted after %s, %s duplicated"
             .formatted(
-                network.inWords(),
+                network.describe(),
                 Fractions.percent(loss),
-                Fractions.percent(tcp.resent()),
-                tcp.resend().inWords(),
+                Fractions.percent(tcp.retransmitRate()),
+                tcp.retransmitDelay().describe(),
                 Fractions.percent(duplication)));
-    if (tcp.retried() > 0) {
+    if (tcp.partitionRetryRate() > 0) {
       description.put(
           "simulated-partitions",
           "%s of the messages that a partition stops arrive after it"
-              .formatted(Fractions.percent(tcp.retried())));
+              .formatted(Fractions.percent(tcp.partitionRetryRate())));
     }
     description.put(
         "simulated-clients",
@@ -100,9 +101,9 @@ public record SimSettings(
     description.put(
         "simulated-disk",
         "an fsync takes %s; %s of the kills lose writes not yet fsynced"
-            .formatted(force.inWords(), Fractions.percent(powerLoss)));
-    if (bias != ExtraDelayRule.NONE) {
-      description.put("simulated-schedule", bias.summary());
+            .formatted(fsyncDelay.describe(), Fractions.percent(powerLoss)));
+    if (extraDelay != ExtraDelayRule.NONE) {
+      description.put("simulated-schedule", extraDelay.summary());
     }
     return description;
   }

@@ -6,25 +6,25 @@ import minos.time.Time;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What all processes of a cluster share.
+ * The state that all processes of a cluster share.
  *
- * @param thread of the event loop
- * @param sighting the first violation of an invariant
- * @param foreignCall the first call from another thread, in words
+ * @param thread the thread of the event loop
+ * @param firstViolation the first violation of an invariant
+ * @param foreignCall a description of the first call from another thread
  */
 record SimSharedState(
     Time time,
     SimNetwork network,
-    PowerFailurePolicy grid,
+    PowerFailurePolicy powerFailures,
     long seed,
     Thread thread,
-    AtomicReference<@Nullable Sighting> sighting,
+    AtomicReference<@Nullable Sighting> firstViolation,
     AtomicReference<@Nullable String> foreignCall) {
-  SimSharedState(Time time, SimNetwork network, PowerFailurePolicy grid, long seed) {
+  SimSharedState(Time time, SimNetwork network, PowerFailurePolicy powerFailures, long seed) {
     this(
         time,
         network,
-        grid,
+        powerFailures,
         seed,
         Thread.currentThread(),
         new AtomicReference<>(),
@@ -36,14 +36,14 @@ record SimSharedState(
     return network.settings();
   }
 
-  /** Keeps other threads away from the event loop, which has no locks. */
+  /** Throws if called outside the thread of the event loop, which has no locks. */
   void requireLoopThread(String process, String method) {
     if (!Thread.currentThread().equals(thread)) {
-      String what =
+      String message =
           "%s called %s on the thread '%s'"
               .formatted(process, method, Thread.currentThread().getName());
-      foreignCall.compareAndSet(null, what);
-      throw new IllegalStateException(what + "; a simulated program must not use threads");
+      foreignCall.compareAndSet(null, message);
+      throw new IllegalStateException(message + "; a simulated program must not use threads");
     }
   }
 }

@@ -12,13 +12,13 @@ import minos.disk.FileRole;
 /** The files of a simulated node; faults change them both on the disk and in the page cache. */
 record SimStoredFiles(Disk disk, Function<String, FileRole> roles, Runnable onFilesChanged)
     implements StoredFiles {
-  private interface Use<T> {
+  private interface FileAction<T> {
     T of(Disk.File file) throws IOException;
   }
 
-  private <T> T with(String name, Use<T> use) throws FaultNotInjected {
+  private <T> T withFile(String name, FileAction<T> action) throws FaultNotInjected {
     try (Disk.File file = disk.open(name)) {
-      T result = use.of(file);
+      T result = action.of(file);
       file.fsync();
       return result;
     } catch (IOException e) {
@@ -37,13 +37,13 @@ record SimStoredFiles(Disk disk, Function<String, FileRole> roles, Runnable onFi
 
   @Override
   public byte[] read(String name) throws FaultNotInjected {
-    return with(name, file -> file.read(0, (int) file.size()));
+    return withFile(name, file -> file.read(0, (int) file.size()));
   }
 
   @Override
   public void write(String name, long position, byte[] bytes) throws FaultNotInjected {
     onFilesChanged.run();
-    with(
+    withFile(
         name,
         file -> {
           file.write(position, bytes);
@@ -54,7 +54,7 @@ record SimStoredFiles(Disk disk, Function<String, FileRole> roles, Runnable onFi
   @Override
   public void truncate(String name, long size) throws FaultNotInjected {
     onFilesChanged.run();
-    with(
+    withFile(
         name,
         file -> {
           file.truncate(size);

@@ -60,7 +60,7 @@ public interface SimSystem<P extends SimProgram> {
     return LeaderSource.USUAL_TAKEOVER;
   }
 
-  /** What a file on the disk of a node is, for crash points and for faults that damage files. */
+  /** The role of a file on a node's disk, for crash points and for faults that damage files. */
   default FileRole roleOf(String file) {
     return FileRole.byName(file);
   }

@@ -48,7 +48,9 @@ public class SimulatedStore implements SystemUnderTest {
   }
 
   /**
-   * @param name for {@code --system}
+   * Creates a store.
+   *
+   * @param name the store's name for {@code --system}
    */
   public SimulatedStore(String name, Code code) {
     this.name = name;
@@ -61,20 +63,20 @@ public class SimulatedStore implements SystemUnderTest {
   }
 
   /**
-   * Which of these faults it also has to survive: {@code CRASH_POINT} and {@code DISK_ROT} (see
-   * {@link SimSystem#roleOf}), {@code WIPE} and {@code WIPE_RESTART}, {@code MEMBERSHIP} and {@code
-   * MEMBER_ROLES} (see {@link SimSystem#members}).
+   * The optional faults that the store must also survive, out of {@code CRASH_POINT} and {@code
+   * DISK_ROT} (see {@link SimSystem#roleOf}), {@code WIPE} and {@code WIPE_RESTART}, {@code
+   * MEMBERSHIP} and {@code MEMBER_ROLES} (see {@link SimSystem#members}).
    */
   protected Set<Capability> tolerates() {
     return Set.of();
   }
 
-  /** The faults that no simulated node has, each with the reason. */
+  /** The faults that are never available in the simulation, each with the reason. */
   public static Map<Capability, String> lacksInSimulation() {
     Map<Capability, String> lacks =
-        Capabilities.lacksAllBut(
+        Capabilities.allMissingExcept(
             List.of(
-                Capabilities.WITHOUT_HELP, Capabilities.DISKS_AND_CLOCKS, Capabilities.OF_STORE),
+                Capabilities.OS_LEVEL, Capabilities.DISKS_AND_CLOCKS, Capabilities.STORE_DEPENDENT),
             "simulated nodes do not support it");
     lacks.put(Capability.POD_DELETION, "only Kubernetes has pods");
     lacks.put(Capability.MEMORY, "simulated nodes have no memory limit");

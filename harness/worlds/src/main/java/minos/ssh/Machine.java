@@ -17,18 +17,20 @@ import minos.local.FreePorts;
 import minos.local.LocalProgram;
 import minos.local.ShellText;
 
-/** A machine that Minos has logged in at. */
+/** A machine that Minos reaches by SSH. */
 final class Machine implements RemoteAccess, AutoCloseable {
   /** Holds all that Minos puts on a machine. */
   static final String HOME = "/var/lib/minos";
 
   private final SshConnection connection;
   private final String address;
-  private final Map<Integer, Integer> forwarded = new ConcurrentHashMap<>();
+  private final Map<Integer, Integer> forwardedPorts = new ConcurrentHashMap<>();
   private volatile MachineSurvey survey = new MachineSurvey(Map.of());
   private volatile String prelude = "";
 
   /**
+   * Creates a machine without logging in.
+   *
    * @param host as in {@code --hosts}: {@code db1} or {@code db1=10.0.0.1}
    */
   Machine(String host, Path socket) {
@@ -41,11 +43,11 @@ final class Machine implements RemoteAccess, AutoCloseable {
     return connection.destination();
   }
 
-  /** Logs in, or in again after a reboot; changes nothing there. */
+  /** Logs in, also after a reboot, and surveys the machine without changing it. */
   MachineSurvey logIn() throws FaultNotInjected {
     connection.open();
     survey = MachineSurvey.of(connection);
-    for (Map.Entry<Integer, Integer> port : forwarded.entrySet()) {
+    for (Map.Entry<Integer, Integer> port : forwardedPorts.entrySet()) {
       connection.forward(port.getValue(), addresses().address(), port.getKey());
     }
     return survey;
@@ -59,8 +61,11 @@ final class Machine implements RemoteAccess, AutoCloseable {
     return survey.addresses(address);
   }
 
-  /** Whether it sees this machine's own address; not so behind a jump host or NAT. */
-  boolean isNear() throws FaultNotInjected {
+  /**
+   * Whether the remote machine sees Minos at one of the local addresses; false behind a jump host
+   * or NAT.
+   */
+  boolean isDirectlyReachable() throws FaultNotInjected {
     try {
       return NetworkInterface.getByInetAddress(InetAddress.getByName(addresses().clientAddress()))
           != null;
@@ -69,20 +74,21 @@ final class Machine implements RemoteAccess, AutoCloseable {
     }
   }
 
-  InetSocketAddress reach(int port) throws FaultNotInjected, IOException {
-    if (isNear()) {
+  InetSocketAddress forwardIfNeeded(int port) throws FaultNotInjected, IOException {
+    if (isDirectlyReachable()) {
       return new InetSocketAddress(addresses().address(), port);
     }
-    if (!forwarded.containsKey(port)) {
+    if (!forwardedPorts.containsKey(port)) {
       int local = FreePorts.find();
       connection.forward(local, addresses().address(), port);
-      forwarded.put(port, local);
+      forwardedPorts.put(port, local);
     }
-    return new InetSocketAddress(InetAddress.getLoopbackAddress(), forwarded.getOrDefault(port, 0));
+    return new InetSocketAddress(
+        InetAddress.getLoopbackAddress(), forwardedPorts.getOrDefault(port, 0));
   }
 
-  /** Sets the lines for a shell that lead to the folder and the programs of the server. */
-  void enterServerBy(String lines) {
+  /** Sets the shell lines that enter the server's folder and put its programs on the PATH. */
+  void setPrelude(String lines) {
     prelude = lines;
   }
 
@@ -93,13 +99,14 @@ final class Machine implements RemoteAccess, AutoCloseable {
   @Override
   public LocalProgram asRoot(String script) {
     List<String> sudo = survey.isRoot() ? List.of() : List.of("sudo", "-n");
-    return connection.command(LocalProgram.of(sudo).and("bash", "-c", script).words());
+    return connection.command(
+        LocalProgram.of(sudo).withArguments("bash", "-c", script).commandLine());
   }
 
   @Override
   public CommandResult runBesideServer(Duration limit, List<String> words) {
     return connection
-        .command(List.of("sh", "-c", prelude + "\nexec " + ShellText.words(words)))
+        .command(List.of("sh", "-c", prelude + "\nexec " + ShellText.quoteAll(words)))
         .run(limit);
   }
 

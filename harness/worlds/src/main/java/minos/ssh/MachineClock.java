@@ -15,17 +15,17 @@ final class MachineClock implements NodeClock {
 
   private final RemoteHost host;
 
-  /** How far it was ahead of this machine before any fault. */
-  private final long usual;
+  /** How far the clock was ahead of the local clock before any fault. */
+  private final long baselineOffsetMillis;
 
   private Optional<PeriodicShift> strobe = Optional.empty();
 
   /** The offset of the jump that is in force, or 0. */
-  private long jump;
+  private long jumpMillis;
 
   MachineClock(RemoteHost host) throws FaultNotInjected {
     this.host = host;
-    this.usual = host.clockOffsetMillis();
+    this.baselineOffsetMillis = host.clockOffsetMillis();
   }
 
   @Override
@@ -36,19 +36,20 @@ final class MachineClock implements NodeClock {
     return switch (setting) {
       case ClockSetting.Right() -> {
         host.control("restore_clock");
-        yield Evidence.of(verified(0));
+        yield Evidence.of(verifyOffset(0));
       }
       case ClockSetting.Jump(long millis) -> {
         shift(millis);
-        String seen = verified(millis);
-        jump = millis;
-        yield Evidence.of(seen);
+        String observation = verifyOffset(millis);
+        jumpMillis = millis;
+        yield Evidence.of(observation);
       }
       case ClockSetting.Strobe(long millis, long period) -> {
         shift(millis);
-        String seen = verified(millis);
+        String observation = verifyOffset(millis);
         strobe = Optional.of(new PeriodicShift(period, 0, millis, this::shift));
-        yield Evidence.of("%s, and back to the right time, every %d ms".formatted(seen, period));
+        yield Evidence.of(
+            "%s, and back to the right time, every %d ms".formatted(observation, period));
       }
       case ClockSetting.Rate any ->
           throw new FaultNotInjected(host.name() + ": the rate of its clocks cannot be changed");
@@ -57,8 +58,8 @@ final class MachineClock implements NodeClock {
 
   /** Guest tools and daemons that Minos does not know may set the clock back at any time. */
   private void requireJumpHeld() throws FaultNotInjected {
-    long wanted = jump;
-    jump = 0;
+    long wanted = jumpMillis;
+    jumpMillis = 0;
     // A new boot has the right time, and no such file.
     if (wanted == 0 || !host.run("test -e " + host.folder() + "/boot-time").succeeded()) {
       return;
@@ -76,7 +77,7 @@ final class MachineClock implements NodeClock {
     host.control("clock " + millis);
   }
 
-  private String verified(long millis) throws FaultNotInjected {
+  private String verifyOffset(long millis) throws FaultNotInjected {
     long offset = offsetMillis();
     if (Math.abs(offset - millis) > TOLERANCE_MILLIS) {
       throw new FaultNotInjected(
@@ -87,6 +88,6 @@ final class MachineClock implements NodeClock {
 
   @Override
   public long offsetMillis() throws FaultNotInjected {
-    return host.clockOffsetMillis() - usual;
+    return host.clockOffsetMillis() - baselineOffsetMillis;
   }
 }

@@ -15,7 +15,7 @@ import minos.local.Folders;
 /** Shows what machines lack, and marks them for tests. */
 public final class MachineDoctor {
   /** What a run does to a machine; the user sees this before agreeing. */
-  public static final String CHANGES =
+  public static final String CONSENT_TEXT =
       """
       On a marked machine, a run of Minos may, as root:
         copy the store to %s, run its 'install', and start, kill and pause its server
@@ -26,51 +26,68 @@ public final class MachineDoctor {
       """
           .formatted(Machine.HOME, MachineSurvey.MARKER);
 
-  private static final Duration LIMIT = Duration.ofSeconds(15);
+  private static final Duration COMMAND_TIMEOUT = Duration.ofSeconds(15);
 
   private MachineDoctor() {}
 
   /**
-   * @param obstacle why no server can run there, apart from the mark
-   * @param lacks by kind of fault, why it is unavailable; empty if it is available
+   * The result of examining one machine.
+   *
+   * @param obstacle why no server can run there, apart from a missing test marker
+   * @param unavailableReasons for each kind of fault, why it is unavailable; empty if it is
+   *     available
    */
   public record Report(
       String host,
       Optional<String> obstacle,
       boolean isMarked,
-      Map<String, Optional<String>> lacks) {}
+      Map<String, Optional<String>> unavailableReasons) {}
 
   /**
+   * Examines machines in parallel.
+   *
    * @param hosts see {@link minos.cluster.Deployment#hosts}
-   * @param marks whether to mark those that are fit
+   * @param shouldMark whether to mark the usable machines as test machines
    */
-  public static List<Report> examine(List<String> hosts, boolean marks) {
-    Path local = Folders.createTemporary("minos-ssh-");
+  public static List<Report> examine(List<String> hosts, boolean shouldMark) {
+    Path socketFolder = Folders.createTemporary("minos-ssh-");
     try {
-      return ParallelTasks.each(
+      return ParallelTasks.map(
           hosts,
           RuntimeException.class,
-          host -> examine(host, local.resolve(String.valueOf(hosts.indexOf(host))), marks));
+          host ->
+              examine(host, socketFolder.resolve(String.valueOf(hosts.indexOf(host))), shouldMark));
     } finally {
-      Folders.deleteTemporary(local);
+      Folders.deleteTemporary(socketFolder);
     }
   }
 
-  private static Report examine(String host, Path socket, boolean marks) {
+  private static Report examine(String host, Path socket, boolean shouldMark) {
     try (Machine machine = new Machine(host, socket)) {
       MachineSurvey survey = machine.logIn();
       RemoteHost.Addresses unused = machine.addresses();
       boolean isMarked =
           survey.isMarked()
-              || (marks
-                  && survey.obstacle().isEmpty()
-                  && machine.asRoot("touch " + MachineSurvey.MARKER).run(LIMIT).succeeded());
-      Map<String, Optional<String>> lacks = new LinkedHashMap<>();
-      lacks.put("partitions", Optional.ofNullable(survey.lacks().get(Capability.PARTITION)));
-      lacks.put("packet faults", Optional.ofNullable(survey.lacks().get(Capability.PACKETS_LOSS)));
-      lacks.put("clock faults", Optional.ofNullable(survey.lacks().get(Capability.CLOCK_WALL)));
+              || (shouldMark
+                  && survey.unusableReason().isEmpty()
+                  && machine
+                      .asRoot("touch " + MachineSurvey.MARKER)
+                      .run(COMMAND_TIMEOUT)
+                      .succeeded());
+      Map<String, Optional<String>> unavailableReasons = new LinkedHashMap<>();
+      unavailableReasons.put(
+          "partitions", Optional.ofNullable(survey.unavailableFaults().get(Capability.PARTITION)));
+      unavailableReasons.put(
+          "packet faults",
+          Optional.ofNullable(survey.unavailableFaults().get(Capability.PACKETS_LOSS)));
+      unavailableReasons.put(
+          "clock faults",
+          Optional.ofNullable(survey.unavailableFaults().get(Capability.CLOCK_WALL)));
       return new Report(
-          host, survey.obstacle(), isMarked, survey.obstacle().isEmpty() ? lacks : Map.of());
+          host,
+          survey.unusableReason(),
+          isMarked,
+          survey.unusableReason().isEmpty() ? unavailableReasons : Map.of());
     } catch (FaultNotInjected e) {
       return new Report(host, Optional.ofNullable(e.getMessage()), false, Map.of());
     }

@@ -22,37 +22,38 @@ import minos.local.ShellText;
 import minos.text.Sha256;
 
 /**
- * What a machine gets before a server can start there. Files keep their modes, and belong to the
- * user of the server. Private files, which only their owner may read, stay only during a run.
+ * The files and the install script that a machine needs before a server can start there. Files keep
+ * their modes, and belong to the server's user. Private files, which only their owner may read,
+ * stay only during a run.
  *
- * @param name of the folder on the machine; a plain word
+ * @param name the name of the folder on the machine; must need no shell quoting
  * @param version changes whenever the files do
- * @param privateFiles packs only the private ones; empty if there are none
- * @param script runs as root in the copy; may be empty
+ * @param privateFiles packs only the private files; empty if there are none
+ * @param script runs as root in the installation folder; may be empty
  */
 public record MachineInstallation(
     String name, String version, Packer packer, Optional<Packer> privateFiles, String script) {
-  private static final Duration LIMIT = Duration.ofMinutes(15);
+  private static final Duration INSTALL_TIMEOUT = Duration.ofMinutes(15);
 
-  /** In the copy; names the files that the guard removes. */
+  /** A file in the installation folder that lists the files for the guard to remove. */
   private static final String PRIVATE_LIST = ".private-files";
 
   private static final String FIND_PRIVATE =
       "find \"$PWD\" -type f ! -perm /044 ! -name '" + PRIVATE_LIST + "*'";
 
-  /** Writes the files into an archive of tar; called only if a machine lacks them. */
+  /** Writes the files into a tar archive; called only if a machine lacks them. */
   public interface Packer {
     void pack(Path archive) throws IOException;
   }
 
   /**
-   * A machine that gets it.
+   * A machine to install on.
    *
-   * @param user of the server: {@code 1000:1000}
+   * @param user the server's user and group, such as {@code 1000:1000}
    */
   record Target(RemoteHost host, String user) {}
 
-  /** Copies of files and folders in a folder of this machine. */
+  /** Creates an installation from files and folders within a local folder. */
   public static MachineInstallation of(String name, Path folder, List<String> files, String script)
       throws IOException {
     StringBuilder version = new StringBuilder();
@@ -60,12 +61,12 @@ public record MachineInstallation(
     for (String each : files) {
       try (Stream<Path> below = Files.walk(folder.resolve(each))) {
         for (Path file : below.filter(Files::exists).sorted().toList()) {
-          PosixFileAttributes found = Files.readAttributes(file, PosixFileAttributes.class);
-          String mode = PosixFilePermissions.toString(found.permissions());
+          PosixFileAttributes attributes = Files.readAttributes(file, PosixFileAttributes.class);
+          String mode = PosixFilePermissions.toString(attributes.permissions());
           String path = folder.relativize(file).toString();
           version.append(path).append(mode);
-          if (found.isRegularFile()) {
-            version.append(List.of(found.size(), found.lastModifiedTime()));
+          if (attributes.isRegularFile()) {
+            version.append(List.of(attributes.size(), attributes.lastModifiedTime()));
             if (mode.matches("...-..-..")) {
               privateFiles.add(path);
             }
@@ -83,41 +84,45 @@ public record MachineInstallation(
         script);
   }
 
-  /** The folder of the copy, beside that of the run. */
+  /** The installation folder, next to the run's folder. */
   String remoteFolder(RemoteHost host) {
-    return stores(host) + "/" + name;
+    return storesFolder(host) + "/" + name;
   }
 
-  private static String stores(RemoteHost host) {
+  private static String storesFolder(RemoteHost host) {
     return Path.of(host.folder()).resolveSibling("stores").toString();
   }
 
-  private String stamp(Target target) {
+  private String stampFile(Target target) {
     return remoteFolder(target.host)
         + "/.minos-"
         + HexFormat.of().formatHex(Sha256.of(version + script + target.user));
   }
 
   /**
-   * Copies and installs, unless a machine has the same from an earlier run.
+   * Copies and installs, unless a machine has the same installation from an earlier run.
    *
-   * @param archive a file of this machine that does not exist yet
+   * @param archive a local file that does not exist yet
    */
-  void ensureOn(List<Target> targets, Path archive, StartProgress progress)
+  void ensureInstalled(List<Target> targets, Path archive, StartProgress progress)
       throws FaultNotInjected {
-    List<Boolean> haveIt =
-        ParallelTasks.each(
-            targets, FaultNotInjected.class, it -> it.host.run("test -e " + stamp(it)).succeeded());
-    List<Target> having = targets.stream().filter(it -> haveIt.get(targets.indexOf(it))).toList();
-    List<Target> lacking = targets.stream().filter(it -> !having.contains(it)).toList();
-    if (!lacking.isEmpty()) {
+    List<Boolean> isInstalled =
+        ParallelTasks.map(
+            targets,
+            FaultNotInjected.class,
+            it -> it.host.run("test -e " + stampFile(it)).succeeded());
+    List<Target> upToDate =
+        targets.stream().filter(it -> isInstalled.get(targets.indexOf(it))).toList();
+    List<Target> outdated = targets.stream().filter(it -> !upToDate.contains(it)).toList();
+    if (!outdated.isEmpty()) {
       progress.at("installing " + name, "");
       pack(packer, archive);
-      ParallelTasks.forEach(lacking, FaultNotInjected.class, it -> install(it, archive));
+      ParallelTasks.forEach(outdated, FaultNotInjected.class, it -> install(it, archive));
     }
-    if (!having.isEmpty() && privateFiles.isPresent()) {
+    if (!upToDate.isEmpty() && privateFiles.isPresent()) {
       pack(privateFiles.get(), archive);
-      ParallelTasks.forEach(having, FaultNotInjected.class, it -> restorePrivateFiles(it, archive));
+      ParallelTasks.forEach(
+          upToDate, FaultNotInjected.class, it -> restorePrivateFiles(it, archive));
     }
     Folders.deleteTemporary(archive);
   }
@@ -130,8 +135,10 @@ public record MachineInstallation(
     }
   }
 
-  /** A script that enters the copy, and tells the guard of its private files. */
-  private String enter(RemoteHost host) {
+  /**
+   * A script that enters the installation folder, and registers its private files with the guard.
+   */
+  private String enterFolderScript(RemoteHost host) {
     return "cd %s && ln -sf \"$PWD/%s\" %s/private"
         .formatted(remoteFolder(host), PRIVATE_LIST, host.folder());
   }
@@ -140,7 +147,7 @@ public record MachineInstallation(
     target.host.upload(
         archive,
         "%s && tar -xf - --no-same-owner --skip-old-files && xargs -0r chown %s <%s && sync -f ."
-            .formatted(enter(target.host), target.user, PRIVATE_LIST));
+            .formatted(enterFolderScript(target.host), target.user, PRIVATE_LIST));
   }
 
   private void install(Target target, Path archive) throws FaultNotInjected {
@@ -153,26 +160,32 @@ public record MachineInstallation(
         status=$?
         %4$s -print0 >%5$s && exit $status
         """
-            .formatted(remoteFolder(host), enter(host), target.user, FIND_PRIVATE, PRIVATE_LIST));
+            .formatted(
+                remoteFolder(host),
+                enterFolderScript(host),
+                target.user,
+                FIND_PRIVATE,
+                PRIVATE_LIST));
     if (!script.isEmpty()) {
-      // It may replace what the script of another store or version has installed.
-      host.output("rm -f " + stores(host) + "/*/.minos-*");
+      // This script may replace what the script of another store or version has installed.
+      host.runOrFail("rm -f " + storesFolder(host) + "/*/.minos-*");
     }
-    // Without the lease, which a daemon that the script starts would keep. Private files that the
-    // script has changed must stay, since a later run could not send them again.
+    // The script does not inherit the lease's lock, which a daemon that it starts would keep.
+    // Private files that the script has changed must stay, since a later run could not send them
+    // again.
     CommandResult result =
         host.run(
-            LIMIT,
+            INSTALL_TIMEOUT,
             """
             cd %s && sh -ec %s >.minos-log 2>&1 9>&- || { tail -1 .minos-log; exit 1; }
             %s ! -cnewer %4$s -print0 >%4$s.new && mv %4$s.new %4$s && touch %5$s && sync -f .
             """
                 .formatted(
                     remoteFolder(host),
-                    ShellText.word(script),
+                    ShellText.quote(script),
                     FIND_PRIVATE,
                     PRIVATE_LIST,
-                    stamp(target)));
+                    stampFile(target)));
     if (!result.succeeded()) {
       throw new FaultNotInjected(
           "%s: 'install' failed: %s; see %s/.minos-log there"

@@ -12,24 +12,25 @@ import minos.time.Polling;
 
 /** A node on a machine, which may lose its power. */
 public final class MachineNode extends RemoteNode {
-  /** Between logins, since many in a short time set off guards against intruders. */
+  /** The pause between logins, since many logins in a short time trigger brute-force protection. */
   private static final Duration LOGIN_PAUSE = Duration.ofSeconds(2);
 
   private final Machine machine;
   private final UnsyncedFiles unsynced;
   private volatile Optional<PowerCycle> power = Optional.empty();
 
-  MachineNode(String name, Machine machine, Path local) throws IOException {
-    super(new RemoteHost(name, Machines.RUN_FOLDER, machine), local);
+  MachineNode(String name, Machine machine, Path localFolder) throws IOException {
+    super(new RemoteHost(name, Machines.RUN_FOLDER, machine), localFolder);
     this.machine = machine;
     this.unsynced = new UnsyncedFiles(super.host());
   }
 
-  void use(PowerSwitch commands) {
-    power = Optional.of(new PowerCycle(name(), commands, this::answers, PowerCycle.Limits.USUAL));
+  void setPowerSwitch(PowerSwitch commands) {
+    power =
+        Optional.of(new PowerCycle(name(), commands, this::isReachable, PowerCycle.Limits.DEFAULT));
   }
 
-  /** The machine must fall silent now, and return later without what it had not synced. */
+  /** The machine must stop responding now, and later come back without its unsynced data. */
   @Override
   public synchronized void losePower() throws FaultNotInjected {
     PowerCycle cycle = power.orElseThrow(() -> new FaultNotInjected(name() + " has no 'power'"));
@@ -39,23 +40,23 @@ public final class MachineNode extends RemoteNode {
     expectEnd();
     unsynced.startWriting();
     cycle.switchOff();
-    host().forget();
+    host().disconnect();
   }
 
-  private boolean answers() {
+  private boolean isReachable() {
     return machine.asRoot("true").run(LOGIN_PAUSE).succeeded();
   }
 
   @Override
   public synchronized void start() throws FaultNotInjected {
     boolean wasOff = power.filter(PowerCycle::isOff).isPresent();
-    String before = machine.survey().boot();
+    String previousBootId = machine.survey().bootId();
     if (wasOff) {
       switchOn();
     }
     super.start();
     if (wasOff) {
-      if (machine.survey().boot().equals(before)) {
+      if (machine.survey().bootId().equals(previousBootId)) {
         throw new FaultDisproven(
             name() + " has not booted since the command 'off', so it has not lost its power");
       }
@@ -64,12 +65,12 @@ public final class MachineNode extends RemoteNode {
   }
 
   private void switchOn() throws FaultNotInjected {
-    host().forget();
-    power.orElseThrow().switchOn(this::logsIn);
+    host().disconnect();
+    power.orElseThrow().switchOn(this::tryLogIn);
     connect(machine.addresses());
   }
 
-  private boolean logsIn() {
+  private boolean tryLogIn() {
     try {
       machine.logIn();
       return true;
@@ -79,11 +80,11 @@ public final class MachineNode extends RemoteNode {
     }
   }
 
-  /** Leaves no machine switched off, or with the data of the run. */
+  /** Switches the machine on again if it is off, and removes the data of the run. */
   @Override
   public synchronized Optional<String> release() {
     try {
-      if (power.filter(PowerCycle::isOffInTheEnd).isPresent()) {
+      if (power.filter(PowerCycle::awaitLateShutdown).isPresent()) {
         switchOn();
       }
       if (power.isPresent() && host().isConnected()) {

@@ -17,21 +17,21 @@ import minos.host.remote.RemoteServers;
 import minos.local.CommandResult;
 
 /**
- * What a machine has; finding that out changes nothing there.
+ * The programs, permissions and identity of a machine, collected without changing it.
  *
- * @param facts by the names in {@link #SCRIPT}
+ * @param facts the values that {@link #SCRIPT} prints, by name
  */
 record MachineSurvey(Map<String, String> facts) {
-  /** Its existence says that Minos may break the machine. */
+  /** If this file exists, Minos may inject faults into the machine. */
   static final String MARKER = "/etc/minos-test-machine";
 
-  private static final Duration LIMIT = Duration.ofSeconds(15);
-  private static final List<String> BASICS =
+  private static final Duration SURVEY_TIMEOUT = Duration.ofSeconds(15);
+  private static final List<String> REQUIRED_PROGRAMS =
       List.of("flock", "setsid", "setpriv", "timeout", "tar", "gzip", "find", "base64", "chroot");
 
   /**
-   * For sh, since the machine may have no bash. Process 1 tells one boot of a container from the
-   * next.
+   * Written for sh, since the machine may have no bash. The start time of process 1 distinguishes
+   * the boots of a container.
    */
   private static final String SCRIPT =
       """
@@ -49,10 +49,10 @@ record MachineSurvey(Map<String, String> facts) {
       for program in %s ip tc perl; do command -v $program >/dev/null && echo $program=yes; done
       true
       """
-          .formatted(MARKER, String.join(" ", BASICS));
+          .formatted(MARKER, String.join(" ", REQUIRED_PROGRAMS));
 
   static MachineSurvey of(SshConnection connection) throws FaultNotInjected {
-    CommandResult result = connection.command(List.of("sh", "-s")).run(LIMIT, SCRIPT);
+    CommandResult result = connection.command(List.of("sh", "-s")).run(SURVEY_TIMEOUT, SCRIPT);
     if (!result.succeeded()) {
       throw new FaultNotInjected("its shell " + result.failure());
     }
@@ -91,12 +91,14 @@ record MachineSurvey(Map<String, String> facts) {
   }
 
   /** Changes whenever the machine boots. */
-  String boot() {
+  String bootId() {
     return fact("boot");
   }
 
   /**
-   * @param address at which other nodes reach it; empty for the one at which Minos has logged in
+   * Returns the addresses of the machine and of Minos.
+   *
+   * @param address the address that other nodes use; empty for the address of the SSH connection
    */
   RemoteHost.Addresses addresses(String address) throws FaultNotInjected {
     String[] words = fact("connection").split(" ", -1);
@@ -111,7 +113,7 @@ record MachineSurvey(Map<String, String> facts) {
   }
 
   /** Why no server can run there, apart from the marker. */
-  Optional<String> obstacle() {
+  Optional<String> unusableReason() {
     if (!has("bash")) {
       return Optional.of("it has no bash 5; install it");
     }
@@ -119,35 +121,37 @@ record MachineSurvey(Map<String, String> facts) {
       return Optional.of(
           "sudo does not work without a password; allow that in /etc/sudoers.d, or log in as root");
     }
-    return BASICS.stream()
+    return REQUIRED_PROGRAMS.stream()
         .filter(program -> !has(program))
         .findFirst()
         .map(program ->
             "it has no " + program + "; install coreutils, findutils, gzip, tar and util-linux");
   }
 
-  /** The faults that it lacks the means for, with the reasons. */
-  Map<Capability, String> lacks() {
-    Map<Capability, String> lacks = new EnumMap<>(Capability.class);
+  /** The faults that are unavailable on this machine, with the reasons. */
+  Map<Capability, String> unavailableFaults() {
+    Map<Capability, String> unavailableFaults = new EnumMap<>(Capability.class);
     if (!has("iptables")) {
-      RemoteServers.NETWORK_FAULTS.forEach(it -> lacks.put(it, "iptables does not work"));
+      RemoteServers.NETWORK_FAULTS.forEach(
+          it -> unavailableFaults.put(it, "iptables does not work"));
     }
     if (!has("tc") || !has("ip")) {
       RemoteServers.PACKET_FAULTS.forEach(
-          it -> lacks.putIfAbsent(it, "it has no tc; install iproute2"));
+          it -> unavailableFaults.putIfAbsent(it, "it has no tc; install iproute2"));
     }
     if (!has("perl")) {
-      RemoteServers.PACKET_FAULTS.forEach(it -> lacks.putIfAbsent(it, "it has no perl"));
+      RemoteServers.PACKET_FAULTS.forEach(
+          it -> unavailableFaults.putIfAbsent(it, "it has no perl"));
     }
-    if (has("container") || fact("kernel").equals(ownKernel())) {
-      lacks.put(
+    if (has("container") || fact("kernel").equals(localBootId())) {
+      unavailableFaults.put(
           Capability.CLOCK_WALL,
           "it is a container, or the machine that runs Minos, so its clock is not its own");
     }
-    return lacks;
+    return unavailableFaults;
   }
 
-  private static String ownKernel() {
+  private static String localBootId() {
     try {
       return Files.readString(Path.of("/proc/sys/kernel/random/boot_id")).strip();
     } catch (IOException e) {

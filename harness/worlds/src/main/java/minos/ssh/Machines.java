@@ -35,38 +35,40 @@ public final class Machines extends RemoteServers<MachineNode> {
   private static final String NOBODY = "65534:65534";
 
   private final Map<String, Machine> machines;
-  private final Path local;
+  private final Path localFolder;
 
-  private Machines(List<MachineNode> nodes, Map<String, Machine> machines, Path local, Time time)
+  private Machines(
+      List<MachineNode> nodes, Map<String, Machine> machines, Path localFolder, Time time)
       throws FaultNotInjected {
     super(nodes, time);
     this.machines = machines;
 
-    this.local = local;
+    this.localFolder = localFolder;
     for (Machine machine : machines.values()) {
       machine
           .survey()
-          .lacks()
-          .forEach((capability, why) -> lack(machine.destination() + ": " + why, capability));
-      if (!machine.isNear()
+          .unavailableFaults()
+          .forEach(
+              (capability, why) -> markUnavailable(machine.destination() + ": " + why, capability));
+      if (!machine.isDirectlyReachable()
           || !machine.addresses().clientAddress().equals(nodes.getFirst().host().clientAddress())) {
-        lack(
+        markUnavailable(
             "clients do not reach " + machine.destination() + " directly",
             Capability.PARTITION_CLIENT);
       }
     }
-    findPacketLimits();
+    detectNetem();
   }
 
   /** Why no machine can be reached from here; empty if that depends on the machines. */
-  public static Optional<String> unavailable() {
+  public static Optional<String> unavailableReason() {
     return LocalProgram.find("ssh").isPresent()
         ? Optional.empty()
         : Optional.of("there is no ssh on the PATH; install OpenSSH");
   }
 
   /**
-   * Logs in everywhere, and changes no machine unless all are fit and marked.
+   * Logs in to all machines, and changes none unless all are usable and marked.
    *
    * @param hosts see {@link minos.cluster.Deployment#hosts}
    */
@@ -74,31 +76,33 @@ public final class Machines extends RemoteServers<MachineNode> {
       List<String> names, List<String> hosts, Time time, StartProgress progress)
       throws ClusterFailed {
     progress.at("logging in", "");
-    Path local = Folders.createTemporary("minos-ssh-");
+    Path localFolder = Folders.createTemporary("minos-ssh-");
     Map<String, Machine> machines = new LinkedHashMap<>();
-    names.forEach(
-        name -> machines.put(name, new Machine(hosts.get(machines.size()), local.resolve(name))));
+    names.forEach(name ->
+        machines.put(name, new Machine(hosts.get(machines.size()), localFolder.resolve(name))));
     List<MachineNode> nodes = new ArrayList<>();
     try {
       List<Machine> all = List.copyOf(machines.values());
       ParallelTasks.forEach(
-          all, FaultNotInjected.class, machine -> named(machine, () -> requireFit(machine, hosts)));
-      requireApart(all);
+          all,
+          FaultNotInjected.class,
+          machine -> withHostInErrors(machine, () -> logInAndCheck(machine, hosts)));
+      requireDistinctAddresses(all);
       for (Map.Entry<String, Machine> each : machines.entrySet()) {
-        nodes.add(new MachineNode(each.getKey(), each.getValue(), local));
+        nodes.add(new MachineNode(each.getKey(), each.getValue(), localFolder));
       }
       ParallelTasks.forEach(
           nodes,
           FaultNotInjected.class,
           node -> {
             Machine machine = all.get(nodes.indexOf(node));
-            named(machine, () -> node.connect(machine.addresses()));
+            withHostInErrors(machine, () -> node.connect(machine.addresses()));
           });
-      return new Machines(nodes, machines, local, time);
+      return new Machines(nodes, machines, localFolder, time);
     } catch (FaultNotInjected | IOException e) {
       release(nodes);
       machines.values().forEach(Machine::close);
-      Folders.deleteTemporary(local);
+      Folders.deleteTemporary(localFolder);
       throw new ClusterFailed(String.valueOf(e.getMessage()), e);
     }
   }
@@ -107,7 +111,7 @@ public final class Machines extends RemoteServers<MachineNode> {
     void run() throws FaultNotInjected;
   }
 
-  private static void named(Machine machine, Step step) throws FaultNotInjected {
+  private static void withHostInErrors(Machine machine, Step step) throws FaultNotInjected {
     try {
       step.run();
     } catch (FaultNotInjected e) {
@@ -115,9 +119,9 @@ public final class Machines extends RemoteServers<MachineNode> {
     }
   }
 
-  private static void requireFit(Machine machine, List<String> hosts) throws FaultNotInjected {
+  private static void logInAndCheck(Machine machine, List<String> hosts) throws FaultNotInjected {
     MachineSurvey survey = machine.logIn();
-    Optional<String> obstacle = survey.obstacle();
+    Optional<String> obstacle = survey.unusableReason();
     if (obstacle.isPresent()) {
       throw new FaultNotInjected(obstacle.get());
     }
@@ -129,8 +133,8 @@ public final class Machines extends RemoteServers<MachineNode> {
     RemoteHost.Addresses unused = machine.addresses();
   }
 
-  /** Faults tell nodes and Minos by their addresses. */
-  private static void requireApart(List<Machine> machines) throws FaultNotInjected {
+  /** Faults distinguish the nodes and Minos by their addresses. */
+  private static void requireDistinctAddresses(List<Machine> machines) throws FaultNotInjected {
     Map<String, String> owners = new HashMap<>();
     for (Machine machine : machines) {
       String other = owners.put(machine.addresses().address(), machine.destination());
@@ -153,7 +157,7 @@ public final class Machines extends RemoteServers<MachineNode> {
   /**
    * Puts the files of a store on the machines of some nodes.
    *
-   * @param refusesRoot see {@link #use(String, ServerLaunch, boolean)}
+   * @param refusesRoot see {@link #configure(String, ServerLaunch, boolean)}
    */
   public void install(
       MachineInstallation installation,
@@ -161,15 +165,15 @@ public final class Machines extends RemoteServers<MachineNode> {
       boolean refusesRoot,
       StartProgress progress)
       throws FaultNotInjected {
-    installation.ensureOn(
+    installation.ensureInstalled(
         names.stream()
             .map(name -> new MachineInstallation.Target(node(name).host(), user(name, refusesRoot)))
             .toList(),
-        local.resolve("files.tar"),
+        localFolder.resolve("files.tar"),
         progress);
     names.forEach(name ->
         machine(name)
-            .enterServerBy(
+            .setPrelude(
                 "cd %s; PATH=$PWD/.minos/bin:$PATH"
                     .formatted(installation.remoteFolder(node(name).host()))));
   }
@@ -180,21 +184,22 @@ public final class Machines extends RemoteServers<MachineNode> {
   }
 
   /**
-   * Sets how a server is started: in the folder of its installation, as the user who has logged in.
+   * Sets how a server is started: in its installation folder, as the SSH user.
    *
-   * @param refusesRoot whether it runs as nobody if that is root
+   * @param refusesRoot whether the server runs as {@code nobody} if the SSH user is root
    */
-  public void use(String node, ServerLaunch launch, boolean refusesRoot) throws FaultNotInjected {
+  public void configure(String node, ServerLaunch launch, boolean refusesRoot)
+      throws FaultNotInjected {
     String user = user(node, refusesRoot);
     String[] ids = user.split(":", 2);
-    node(node).host().output("mkdir -p %1$s && chown %2$s %1$s".formatted(DATA, user));
+    node(node).host().runOrFail("mkdir -p %1$s && chown %2$s %1$s".formatted(DATA, user));
     List<String> command =
         Stream.concat(
                 Stream.of("setpriv", "--reuid", ids[0], "--regid", ids[1], "--init-groups", "--"),
                 launch.command().stream())
             .toList();
     node(node)
-        .use(
+        .setLaunch(
             new ServerLaunch(
                 machine(node).prelude()
                     + "; export HOME=$(getent passwd "
@@ -208,7 +213,7 @@ public final class Machines extends RemoteServers<MachineNode> {
                 launch.layout()));
   }
 
-  /** Another server at one of its ports would be tested in its place. */
+  /** Checks that a node's ports are free; otherwise another server would be tested by mistake. */
   public void requireFreePorts(String node, Collection<Integer> ports) throws FaultNotInjected {
     RemoteHost host = node(node).host();
     for (int port : ports) {
@@ -221,8 +226,8 @@ public final class Machines extends RemoteServers<MachineNode> {
   }
 
   /** Enables power losses of a node. */
-  public void use(String node, PowerSwitch power) {
-    node(node).use(power);
+  public void configure(String node, PowerSwitch power) {
+    node(node).setPowerSwitch(power);
   }
 
   /** The name by which ssh knows the machine of a node. */
@@ -237,7 +242,7 @@ public final class Machines extends RemoteServers<MachineNode> {
   @Override
   public InetSocketAddress address(String node, int port) throws ClusterFailed {
     try {
-      return machine(node).reach(port);
+      return machine(node).forwardIfNeeded(port);
     } catch (FaultNotInjected | IOException e) {
       throw new ClusterFailed(destination(node) + ": " + e.getMessage(), e);
     }
@@ -257,14 +262,14 @@ public final class Machines extends RemoteServers<MachineNode> {
 
   @Override
   public Map<String, String> description() {
-    Map<String, String> words = super.description();
-    machines.forEach((node, machine) -> words.put("machine-" + node, machine.destination()));
-    return words;
+    Map<String, String> properties = super.description();
+    machines.forEach((node, machine) -> properties.put("machine-" + node, machine.destination()));
+    return properties;
   }
 
   @Override
   protected void removeHosts() {
     machines.values().forEach(Machine::close);
-    Folders.deleteTemporary(local);
+    Folders.deleteTemporary(localFolder);
   }
 }

@@ -7,42 +7,44 @@ import minos.cluster.FaultNotInjected;
 import minos.local.CommandResult;
 import minos.time.Polling;
 
-/** Switches a machine off and on, also one that goes down later than it should. */
+/** Switches a machine off and on, even if it goes down later than it should. */
 final class PowerCycle {
-  private static final Duration COMMAND_LIMIT = Duration.ofMinutes(1);
+  private static final Duration COMMAND_TIMEOUT = Duration.ofMinutes(1);
 
   private final String node;
   private final PowerSwitch commands;
-  private final BooleanSupplier answers;
+  private final BooleanSupplier isReachable;
   private final Limits limits;
 
   /** How the command 'off' has ended; empty while the machine is known to be on. */
   private Optional<CommandResult> off = Optional.empty();
 
-  private boolean isSilent;
+  private boolean isDown;
 
   /**
-   * @param off until the machine must be silent
-   * @param lateOff how long the end of a run waits for a machine that was not
-   * @param boot for each attempt to switch it on
+   * The timeouts of a power cycle.
+   *
+   * @param off how soon the machine must stop responding
+   * @param lateOff how long the end of a run waits for a machine that did not stop in time
+   * @param boot the timeout of each attempt to switch it on
    */
   record Limits(Duration off, Duration lateOff, Duration boot, int attempts) {
-    static final Limits USUAL =
+    static final Limits DEFAULT =
         new Limits(Duration.ofSeconds(30), Duration.ofMinutes(2), Duration.ofSeconds(30), 10);
   }
 
-  PowerCycle(String node, PowerSwitch commands, BooleanSupplier answers, Limits limits) {
+  PowerCycle(String node, PowerSwitch commands, BooleanSupplier isReachable, Limits limits) {
     this.node = node;
     this.commands = commands;
-    this.answers = answers;
+    this.isReachable = isReachable;
     this.limits = limits;
   }
 
   void switchOff() throws FaultNotInjected {
-    CommandResult result = commands.off().run(COMMAND_LIMIT);
+    CommandResult result = commands.off().run(COMMAND_TIMEOUT);
     off = Optional.of(result);
-    // Its exit code says little: a reset through ssh breaks its own connection.
-    if (!fallsSilent(limits.off)) {
+    // The exit code means little: a reset through ssh breaks its own connection.
+    if (!awaitDown(limits.off)) {
       throw new FaultNotInjected(
           "%s still answers after the command 'off', which %s; it must cut the power at once. If the machine goes down after the run, switch it on"
               .formatted(node, result.succeeded() ? "succeeded" : result.failure()));
@@ -51,34 +53,34 @@ final class PowerCycle {
 
   /** Whether it has gone down since {@link #switchOff}, and needs {@link #switchOn}. */
   boolean isOff() {
-    return fallsSilent(Duration.ZERO);
+    return awaitDown(Duration.ZERO);
   }
 
   /** Like {@link #isOff}, but waits for a machine that may still be shutting down. */
-  boolean isOffInTheEnd() {
-    boolean mayFollow =
+  boolean awaitLateShutdown() {
+    boolean mayStillGoDown =
         off.filter(it -> it.succeeded() || it.exit() == CommandResult.TIMED_OUT).isPresent();
-    return fallsSilent(mayFollow ? limits.lateOff : Duration.ZERO);
+    return awaitDown(mayStillGoDown ? limits.lateOff : Duration.ZERO);
   }
 
-  private boolean fallsSilent(Duration limit) {
-    isSilent =
-        isSilent
-            || (off.isPresent() && Polling.untilAnswered(limit, () -> !answers.getAsBoolean()));
-    return isSilent;
+  private boolean awaitDown(Duration limit) {
+    isDown =
+        isDown
+            || (off.isPresent() && Polling.untilAnswered(limit, () -> !isReachable.getAsBoolean()));
+    return isDown;
   }
 
   /** Repeats 'on', which fails or does nothing while a machine is still shutting down. */
-  void switchOn(BooleanSupplier logsIn) throws FaultNotInjected {
+  void switchOn(BooleanSupplier tryLogIn) throws FaultNotInjected {
     Optional<CommandResult> on = Optional.empty();
     for (int attempt = 0; attempt < limits.attempts; attempt++) {
-      on = commands.on().map(command -> command.run(COMMAND_LIMIT));
-      if (on.filter(CommandResult::lacksProgram).isPresent()) {
+      on = commands.on().map(command -> command.run(COMMAND_TIMEOUT));
+      if (on.filter(CommandResult::isProgramMissing).isPresent()) {
         break;
       }
-      if (Polling.until(limits.boot, logsIn::getAsBoolean)) {
+      if (Polling.until(limits.boot, tryLogIn::getAsBoolean)) {
         off = Optional.empty();
-        isSilent = false;
+        isDown = false;
         return;
       }
     }

@@ -15,10 +15,11 @@ import minos.local.LocalProgram;
 import minos.local.ShellText;
 
 /**
- * One login at a machine, which all commands share. It ends with Minos, since it reads from a pipe.
+ * One SSH master connection, which all commands share. It ends when Minos exits, since it reads
+ * from a pipe.
  */
 final class SshConnection implements AutoCloseable {
-  private static final Duration LOGIN_LIMIT = Duration.ofSeconds(15);
+  private static final Duration LOGIN_TIMEOUT = Duration.ofSeconds(15);
   private static final String CONNECTED = "minos: connected";
   private static final int WORD_LENGTH_MAX = 1000;
 
@@ -27,7 +28,10 @@ final class SshConnection implements AutoCloseable {
   private volatile Optional<ProgramDialogue> master = Optional.empty();
 
   /**
-   * @param socket short enough for a Unix socket, in a folder that only this user can enter
+   * Creates a connection that is not open yet.
+   *
+   * @param socket the control socket; its path must be short enough for a Unix socket, in a folder
+   *     that only this user can enter
    */
   SshConnection(String destination, Path socket) {
     this.destination = destination;
@@ -49,8 +53,8 @@ final class SshConnection implements AutoCloseable {
                     "ConnectTimeout=10",
                     "ServerAliveInterval=2",
                     "ServerAliveCountMax=10")
-                .and("--", destination, "echo " + CONNECTED + "; exec cat"));
-    ProgramDialogue.Answer answer = login.await(CONNECTED, LOGIN_LIMIT);
+                .withArguments("--", destination, "echo " + CONNECTED + "; exec cat"));
+    ProgramDialogue.Answer answer = login.await(CONNECTED, LOGIN_TIMEOUT);
     if (answer.line().isEmpty()) {
       login.close();
       throw new FaultNotInjected(
@@ -61,12 +65,12 @@ final class SshConnection implements AutoCloseable {
   }
 
   /**
-   * Runs a program as the user who has logged in. Without the proxy that fails, ssh would log in
-   * anew if the connection were gone.
+   * Returns a command that runs a program as the SSH user. {@code ProxyCommand=false} keeps ssh
+   * from logging in again if the master connection is gone.
    */
   LocalProgram command(List<String> words) {
     return ssh("ControlMaster=no", "ProxyCommand=false", "ClearAllForwardings=yes")
-        .and("--", destination, forAnyShell(words));
+        .withArguments("--", destination, forAnyShell(words));
   }
 
   /**
@@ -75,7 +79,7 @@ final class SshConnection implements AutoCloseable {
    * length of a word.
    */
   static String forAnyShell(List<String> words) {
-    String line = ShellText.words(words);
+    String line = ShellText.quoteAll(words);
     if (line.length() <= WORD_LENGTH_MAX && !line.matches("(?s).*[\n\\\\!].*")) {
       return line;
     }
@@ -85,18 +89,18 @@ final class SshConnection implements AutoCloseable {
     return "exec sh -c 'eval \"exec $(printf %s \"$@\" | base64 -d)\"' sh " + encoded;
   }
 
-  /** Makes a port of the machine reachable at one of this machine. */
-  void forward(int local, String address, int port) throws FaultNotInjected {
+  /** Forwards a local port to a port of the remote machine. */
+  void forward(int localPort, String address, int port) throws FaultNotInjected {
     CommandResult result =
         ssh()
-            .and(
+            .withArguments(
                 "-O",
                 "forward",
                 "-L",
-                "127.0.0.1:%d:%s:%d".formatted(local, address, port),
+                "127.0.0.1:%d:%s:%d".formatted(localPort, address, port),
                 "--",
                 destination)
-            .run(LOGIN_LIMIT);
+            .run(LOGIN_TIMEOUT);
     if (!result.succeeded()) {
       throw new FaultNotInjected("forwarding port " + port + " " + result.failure());
     }
@@ -104,9 +108,10 @@ final class SshConnection implements AutoCloseable {
 
   private LocalProgram ssh(String... options) {
     LocalProgram ssh = LocalProgram.of("ssh", "-T", "-S", socket.toString());
-    Stream<String> usual = Stream.of("BatchMode=yes", "LogLevel=ERROR", "RemoteCommand=none");
-    for (String option : Stream.concat(usual, Stream.of(options)).toList()) {
-      ssh = ssh.and("-o", option);
+    Stream<String> commonOptions =
+        Stream.of("BatchMode=yes", "LogLevel=ERROR", "RemoteCommand=none");
+    for (String option : Stream.concat(commonOptions, Stream.of(options)).toList()) {
+      ssh = ssh.withArguments("-o", option);
     }
     return ssh.detached();
   }

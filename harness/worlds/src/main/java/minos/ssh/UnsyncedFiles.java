@@ -14,16 +14,19 @@ record UnsyncedFiles(RemoteHost host) {
     return host.folder() + "/unsynced";
   }
 
-  /** They are written until the machine goes down, so that one is new however long that takes. */
+  /**
+   * Keeps writing files until the machine goes down, so that a recent file exists however long that
+   * takes.
+   */
   void startWriting() throws FaultNotInjected {
-    host.output("mkdir -p %1$s && sync %1$s/..".formatted(folder()));
+    host.runOrFail("mkdir -p %1$s && sync %1$s/..".formatted(folder()));
     host.launch(List.of("bash", host.folder() + "/node", "write_unsynced"));
-    host.output("until [ -e %s/2 ]; do sleep 0.02; done".formatted(folder()));
+    host.runOrFail("until [ -e %s/2 ]; do sleep 0.02; done".formatted(folder()));
   }
 
-  /** Requires that one of them has lost its content, and removes them. */
+  /** Requires that at least one file has lost its content, and removes the files. */
   void requireLoss() throws FaultNotInjected {
-    boolean isLost = !host.output("grep -rLx x " + folder() + " 2>/dev/null; true").isEmpty();
+    boolean isLost = !host.runOrFail("grep -rLx x " + folder() + " 2>/dev/null; true").isEmpty();
     remove();
     if (!isLost) {
       throw new FaultDisproven(
@@ -35,6 +38,6 @@ record UnsyncedFiles(RemoteHost host) {
 
   void remove() throws FaultNotInjected {
     // The writer may add a file to a folder that is being emptied, but not to one that has moved.
-    host.output("! mv %1$s %1$s.old 2>/dev/null || rm -r %1$s.old".formatted(folder()));
+    host.runOrFail("! mv %1$s %1$s.old 2>/dev/null || rm -r %1$s.old".formatted(folder()));
   }
 }

@@ -92,7 +92,7 @@ class ClocksInAnyImageTest {
     n1.clock().set(new ClockSetting.Jump(3_600_000));
     n1.kill();
 
-    ServerClocks.rightForNextStart(n1);
+    ServerClocks.resetForNextStart(n1);
     n1.start();
 
     assertEquals(0.0, secondsAhead(), 5.0);

@@ -53,21 +53,21 @@ class ContainerLogsTest {
   void is_empty_while_the_engine_removes_it() {
     refusal = 409;
 
-    assertEquals("", ContainerLogs.text(engine, "n1"));
+    assertEquals("", ContainerLogs.readAll(engine, "n1"));
   }
 
   @Test
   void is_empty_once_it_is_removed() {
     refusal = 404;
 
-    assertEquals("", ContainerLogs.text(engine, "n1"));
+    assertEquals("", ContainerLogs.readAll(engine, "n1"));
   }
 
   @Test
   void is_an_error_if_the_engine_fails() {
     refusal = 500;
 
-    assertThrows(InternalServerErrorException.class, () -> ContainerLogs.text(engine, "n1"));
+    assertThrows(InternalServerErrorException.class, () -> ContainerLogs.readAll(engine, "n1"));
   }
 
   private void answer(HttpExchange request) throws IOException {

@@ -61,7 +61,7 @@ class ContainerReachabilityTest {
 
   @Test
   void is_their_own_addresses_where_the_engine_shares_our_network() throws ClusterFailed {
-    assertEquals(ContainerReachability.DIRECT, new ContainerAddressingProbe(engine).ask());
+    assertEquals(ContainerReachability.DIRECT, new ContainerAddressingProbe(engine).probe());
   }
 
   @Test
@@ -96,7 +96,7 @@ class ContainerReachabilityTest {
 
     ClusterFailed failure =
         assertThrows(
-            ClusterFailed.class, () -> new ContainerAddressingProbe(elsewhere.engine()).ask());
+            ClusterFailed.class, () -> new ContainerAddressingProbe(elsewhere.engine()).probe());
     elsewhere.showPorts(true);
 
     String lastErrorLine = String.valueOf(failure.getMessage());

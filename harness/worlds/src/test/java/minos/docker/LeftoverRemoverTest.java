@@ -57,7 +57,8 @@ class LeftoverRemoverTest {
             "network minos-killed-test"),
         removed);
     assertEquals(
-        List.of("killed-test: 1 container, 1 volume, 1 network"), LeftoverRemover.byRun(leftovers));
+        List.of("killed-test: 1 container, 1 volume, 1 network"),
+        LeftoverRemover.summarizeByRun(leftovers));
     assertEquals(List.of(), LabelledResources.of(engine, "killed-test"));
   }
 
@@ -95,7 +96,7 @@ class LeftoverRemoverTest {
     List<String> words = kept.howToReach();
     String removal = words.getLast().replaceFirst("^remove  ", "");
     assertEquals(3, left);
-    assertTrue(LeftoverRemover.kept(engine).contains(removal), removal);
+    assertTrue(LeftoverRemover.keptClusterRemovals(engine).contains(removal), removal);
     assertFalse(
         LeftoverRemover.find(engine).stream()
             .anyMatch(leftover -> leftover.run().equals("keep-test")));

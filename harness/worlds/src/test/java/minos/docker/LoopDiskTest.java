@@ -42,7 +42,7 @@ class LoopDiskTest {
 
   @BeforeEach
   void start() throws ClusterFailed {
-    assumeTrue(LoopDisk.obstacle().isEmpty(), LoopDisk.obstacle()::toString);
+    assumeTrue(LoopDisk.unsupportedReason().isEmpty(), LoopDisk.unsupportedReason()::toString);
     engine = Engine.connect();
     ContainerSpec.NodeSpec spec =
         new ContainerSpec.NodeSpec(

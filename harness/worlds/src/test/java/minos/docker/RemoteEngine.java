@@ -70,7 +70,8 @@ record RemoteEngine(Path folder, Process daemon, Engine engine) implements AutoC
     try {
       boolean answers =
           Polling.until(
-              START_LIMIT, () -> EnginePing.refusal(socket, Duration.ofSeconds(1)).isEmpty());
+              START_LIMIT,
+              () -> EnginePing.whyUnreachable(socket, Duration.ofSeconds(1)).isEmpty());
       if (!answers) {
         throw new IOException("no answer: " + Files.readString(folder.resolve("log")));
       }

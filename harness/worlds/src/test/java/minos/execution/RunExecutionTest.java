@@ -104,7 +104,7 @@ class RunExecutionTest {
     RunFolder folder = new RunExecution(request(FOR_EVER), RunListener.NONE).execute().folder();
     Files.writeString(Files.createDirectories(folder.nodes().resolve("n1")).resolve("log"), "");
 
-    folder.keepSummary();
+    folder.deleteAllButSummary();
 
     try (var files = Files.list(folder.path())) {
       assertEquals(
@@ -162,7 +162,7 @@ class RunExecutionTest {
     public void status(RunStatus status) {}
 
     @Override
-    public void checked(Progress progress) {}
+    public void checkProgress(Progress progress) {}
 
     @Override
     public void notice(String what) {}

@@ -64,6 +64,7 @@ class PodStatusTest {
             """);
 
     assertEquals(
-        List.of("10.0.0.1"), pods.getFirst().ownServices(services.valueStream().toList(), pods));
+        List.of("10.0.0.1"),
+        pods.getFirst().exclusiveServiceAddresses(services.valueStream().toList(), pods));
   }
 }

@@ -20,7 +20,7 @@ class OrphanProcessKillerTest {
     Process program = new ProcessBuilder("sh", "-c", script).start();
     assumeTrue(program.getInputStream().read() >= 0, "a namespace needs root");
 
-    List<String> removed = OrphanProcessKiller.remove();
+    List<String> removed = OrphanProcessKiller.killOrphans();
 
     program.getOutputStream().close();
     assertEquals(isKilled, program.waitFor() != 0, removed::toString);

@@ -87,11 +87,11 @@ class ProcessNodeTest {
     }
 
     @Override
-    public String waitsFor() {
+    public String notReadyReason() {
       return "";
     }
 
     @Override
-    public void end() {}
+    public void releaseResources() {}
   }
 }

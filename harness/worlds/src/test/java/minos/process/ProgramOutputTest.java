@@ -18,8 +18,8 @@ class ProgramOutputTest {
   @Test
   void are_from_its_output_where_it_wrote_no_errors() throws Exception {
     ProgramOutput outputFiles = new ProgramOutput(folder);
-    Files.writeString(outputFiles.file("n1", ProgramOutput.ERRORS), "");
-    Files.writeString(outputFiles.file("n1", ProgramOutput.OUTPUT), "port in use\n");
+    Files.writeString(outputFiles.file("n1", ProgramOutput.STDERR), "");
+    Files.writeString(outputFiles.file("n1", ProgramOutput.STDOUT), "port in use\n");
 
     assertEquals("port in use", outputFiles.lastOutput("n1"));
   }

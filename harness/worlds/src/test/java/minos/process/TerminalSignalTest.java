@@ -42,7 +42,7 @@ class TerminalSignalTest {
     assumeTrue(LocalProgram.find("ps").isPresent());
     Process minos =
         LocalProgram.java()
-            .and(
+            .withArguments(
                 "-cp",
                 System.getProperty("java.class.path"),
                 Parent.class.getName(),

@@ -1,56 +1,56 @@
 package minos.sim;
 
-import static minos.sim.SimSettings.CALM;
+import static minos.sim.SimSettings.RELIABLE;
 
-/** Variations of {@link SimSettings#CALM}. */
+/** Variations of {@link SimSettings#RELIABLE}. */
 final class CalmSettings {
   private CalmSettings() {}
 
   static SimSettings with(Retransmission tcp) {
     return new SimSettings(
-        CALM.network(),
+        RELIABLE.network(),
         tcp,
-        CALM.loss(),
-        CALM.resets(),
-        CALM.duplication(),
-        CALM.force(),
-        CALM.powerLoss(),
-        CALM.bias());
+        RELIABLE.loss(),
+        RELIABLE.resets(),
+        RELIABLE.duplication(),
+        RELIABLE.fsyncDelay(),
+        RELIABLE.powerLoss(),
+        RELIABLE.extraDelay());
   }
 
   static SimSettings withLossAndDuplication(double loss, double duplication) {
     return new SimSettings(
-        CALM.network(),
-        CALM.tcp(),
+        RELIABLE.network(),
+        RELIABLE.tcp(),
         loss,
-        CALM.resets(),
+        RELIABLE.resets(),
         duplication,
-        CALM.force(),
-        CALM.powerLoss(),
-        CALM.bias());
+        RELIABLE.fsyncDelay(),
+        RELIABLE.powerLoss(),
+        RELIABLE.extraDelay());
   }
 
   static SimSettings withResets(double share) {
     return new SimSettings(
-        CALM.network(),
-        CALM.tcp(),
-        CALM.loss(),
+        RELIABLE.network(),
+        RELIABLE.tcp(),
+        RELIABLE.loss(),
         share,
-        CALM.duplication(),
-        CALM.force(),
-        CALM.powerLoss(),
-        CALM.bias());
+        RELIABLE.duplication(),
+        RELIABLE.fsyncDelay(),
+        RELIABLE.powerLoss(),
+        RELIABLE.extraDelay());
   }
 
   static SimSettings withPowerLoss(double share) {
     return new SimSettings(
-        CALM.network(),
-        CALM.tcp(),
-        CALM.loss(),
-        CALM.resets(),
-        CALM.duplication(),
-        CALM.force(),
+        RELIABLE.network(),
+        RELIABLE.tcp(),
+        RELIABLE.loss(),
+        RELIABLE.resets(),
+        RELIABLE.duplication(),
+        RELIABLE.fsyncDelay(),
         share,
-        CALM.bias());
+        RELIABLE.extraDelay());
   }
 }

@@ -20,7 +20,7 @@ class DeadNodeMessagesTest {
 
   @Test
   void tells_the_sender_that_a_node_is_dead() throws Exception {
-    Cluster cluster = toy.start(1, SimSettings.CALM);
+    Cluster cluster = toy.start(1, SimSettings.RELIABLE);
 
     cluster.nodes().get(1).kill();
     toy.host("n1").send("n2", "anyone?");
@@ -33,7 +33,7 @@ class DeadNodeMessagesTest {
   /** The last one may still arrive: it must not count as never received. */
   @Test
   void tells_the_sender_of_several_messages_only_about_the_last_one() throws Exception {
-    Cluster cluster = toy.start(1, SimSettings.CALM);
+    Cluster cluster = toy.start(1, SimSettings.RELIABLE);
 
     cluster.nodes().get(1).kill();
     toy.host("n1").send("n2", "anyone?");
@@ -45,7 +45,7 @@ class DeadNodeMessagesTest {
 
   @Test
   void tells_everyone_who_had_reached_a_node_once_that_it_died() throws Exception {
-    Cluster cluster = toy.start(1, SimSettings.CALM);
+    Cluster cluster = toy.start(1, SimSettings.RELIABLE);
     Client client = cluster.open(7);
     client.invoke(asking("silence"), done -> {});
     toy.host("n2").send("n1", "hello");
@@ -62,7 +62,7 @@ class DeadNodeMessagesTest {
 
   @Test
   void says_nothing_of_a_death_behind_a_cut() throws Exception {
-    Cluster cluster = toy.start(1, SimSettings.CALM);
+    Cluster cluster = toy.start(1, SimSettings.RELIABLE);
     toy.host("n2").send("n1", "hello");
     toy.pass(20 * MS);
 
@@ -77,7 +77,10 @@ class DeadNodeMessagesTest {
   @Test
   void delivers_nothing_after_the_cut_from_a_process_that_has_ended() throws Exception {
     Cluster cluster =
-        toy.start(1, CalmSettings.with(new Retransmission(0, SimSettings.CALM.tcp().resend(), 1)));
+        toy.start(
+            1,
+            CalmSettings.with(
+                new Retransmission(0, SimSettings.RELIABLE.tcp().retransmitDelay(), 1)));
 
     cluster.network().drop(N2_IGNORES_N1);
     toy.host("n1").send("n2", "late");

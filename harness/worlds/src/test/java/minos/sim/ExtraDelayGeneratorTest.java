@@ -22,13 +22,13 @@ class ExtraDelayGeneratorTest {
   void of_none_has_no_message_wait() {
     ExtraDelayGenerator none = biased(ExtraDelayRule.NONE);
 
-    assertTrue(IntStream.range(0, 1_000).allMatch(i -> none.waitNanos(i % NODES, i) == 0));
+    assertTrue(IntStream.range(0, 1_000).allMatch(i -> none.drawDelayNanos(i % NODES, i) == 0));
   }
 
   @Test
   void holds_back_some_messages_longer_than_an_election_lets_pass() {
     ExtraDelayGenerator newest = biased(ExtraDelayRule.NEWEST_LAST);
-    long[] waits = IntStream.range(0, 8_000).mapToLong(i -> newest.waitNanos(0, i)).toArray();
+    long[] waits = IntStream.range(0, 8_000).mapToLong(i -> newest.drawDelayNanos(0, i)).toArray();
 
     long held = IntStream.range(0, waits.length).filter(i -> waits[i] > 0).count();
     assertTrue(held > 800 && held < 1_200, "about one in eight: " + held);
@@ -42,7 +42,7 @@ class ExtraDelayGeneratorTest {
     for (long second = 0; second < 60; second += 3) {
       Set<Integer> last = new HashSet<>();
       for (int node = 0; node < NODES; node++) {
-        if (priorities.waitNanos(node, second * SECOND) > 0) {
+        if (priorities.drawDelayNanos(node, second * SECOND) > 0) {
           last.add(node);
         }
       }

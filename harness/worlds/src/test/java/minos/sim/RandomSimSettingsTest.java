@@ -14,25 +14,32 @@ import org.junit.jupiter.api.Test;
 class RandomSimSettingsTest {
   @Test
   void is_always_the_same_from_the_same_seed() {
-    assertEquals(RandomSimSettings.drawn(7), RandomSimSettings.drawn(7));
+    assertEquals(RandomSimSettings.fromSeed(7), RandomSimSettings.fromSeed(7));
   }
 
   @Test
   void is_mostly_another_one_from_another_seed() {
-    assertTrue(LongStream.range(0, 100).mapToObj(RandomSimSettings::drawn).distinct().count() > 90);
+    assertTrue(
+        LongStream.range(0, 100).mapToObj(RandomSimSettings::fromSeed).distinct().count() > 90);
   }
 
   @Test
   void leaves_every_trouble_out_now_and_then() {
     assertTrue(
-        LongStream.range(0, 100).mapToObj(RandomSimSettings::drawn).anyMatch(w -> w.loss() == 0));
-    assertTrue(
-        LongStream.range(0, 100).mapToObj(RandomSimSettings::drawn).anyMatch(w -> w.loss() > 0.05));
-    assertTrue(
-        LongStream.range(0, 100).mapToObj(RandomSimSettings::drawn).anyMatch(w -> w.resets() == 0));
+        LongStream.range(0, 100)
+            .mapToObj(RandomSimSettings::fromSeed)
+            .anyMatch(w -> w.loss() == 0));
     assertTrue(
         LongStream.range(0, 100)
-            .mapToObj(RandomSimSettings::drawn)
+            .mapToObj(RandomSimSettings::fromSeed)
+            .anyMatch(w -> w.loss() > 0.05));
+    assertTrue(
+        LongStream.range(0, 100)
+            .mapToObj(RandomSimSettings::fromSeed)
+            .anyMatch(w -> w.resets() == 0));
+    assertTrue(
+        LongStream.range(0, 100)
+            .mapToObj(RandomSimSettings::fromSeed)
             .anyMatch(w -> w.powerLoss() == 1));
   }
 
@@ -41,8 +48,8 @@ class RandomSimSettingsTest {
     for (ExtraDelayRule bias : ExtraDelayRule.values()) {
       assertTrue(
           LongStream.range(0, 100)
-              .mapToObj(RandomSimSettings::drawn)
-              .anyMatch(w -> w.bias() == bias));
+              .mapToObj(RandomSimSettings::fromSeed)
+              .anyMatch(w -> w.extraDelay() == bias));
     }
   }
 }

@@ -19,7 +19,7 @@ class SimAlarmTest {
 
   @Test
   void rings_at_the_earliest_deadline_and_then_at_the_one_that_holds() throws Exception {
-    toy.start(1, SimSettings.CALM);
+    toy.start(1, SimSettings.RELIABLE);
     SimProgramEnvironment host = toy.host("n1");
     long began = host.nanos();
     List<Long> rangAtMillis = new ArrayList<>();
@@ -40,7 +40,7 @@ class SimAlarmTest {
 
   @Test
   void tells_how_late_it_is_after_a_pause() throws Exception {
-    Node n1 = toy.start(1, SimSettings.CALM).nodes().getFirst();
+    Node n1 = toy.start(1, SimSettings.RELIABLE).nodes().getFirst();
     SimProgramEnvironment host = toy.host("n1");
     deadline = host.nanos() + 20 * MS;
     SimAlarm alarm = new SimAlarm(host, () -> deadline, () -> deadline = Long.MAX_VALUE);

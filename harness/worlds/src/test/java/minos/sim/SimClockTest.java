@@ -32,7 +32,7 @@ class SimClockTest {
 
     assertEquals(5 * MS, clock.monotonicNanos());
     assertEquals(5 * MS, clock.wallNanos());
-    assertEquals(7, clock.really(7));
+    assertEquals(7, clock.toTrueNanos(7));
   }
 
   @Test
@@ -55,7 +55,7 @@ class SimClockTest {
 
     assertEquals(25 * MS, clock.monotonicNanos());
     assertEquals(10, clock.offsetMillis());
-    assertEquals(4, clock.really(8));
+    assertEquals(4, clock.toTrueNanos(8));
   }
 
   @Test
@@ -68,7 +68,7 @@ class SimClockTest {
 
     assertEquals(21 * MS, clock.monotonicNanos());
     assertEquals(0, clock.offsetMillis());
-    assertEquals(8, clock.really(8));
+    assertEquals(8, clock.toTrueNanos(8));
   }
 
   @Test

@@ -46,7 +46,7 @@ class SimClusterTest {
   @Test
   void loses_the_power_of_all_machines_that_are_killed_at_one_instant_or_of_none()
       throws Exception {
-    Cluster cluster = toy.start(1, SimSettings.CALM);
+    Cluster cluster = toy.start(1, SimSettings.RELIABLE);
     List<Integer> losses = new ArrayList<>();
 
     for (int i = 0; i < 40; i++) {
@@ -70,7 +70,7 @@ class SimClusterTest {
 
   @Test
   void finds_the_leader_of_the_highest_term_among_those_that_answer() throws Exception {
-    Cluster cluster = toy.start(1, SimSettings.CALM);
+    Cluster cluster = toy.start(1, SimSettings.RELIABLE);
     Optional<String> nobody = cluster.leader();
 
     toy.server("n1").term = OptionalLong.of(3);
@@ -107,7 +107,7 @@ class SimClusterTest {
 
   @Test
   void shows_the_programs_that_run() throws Exception {
-    SimCluster<ToySystem.Server> cluster = toy.start(1, SimSettings.CALM);
+    SimCluster<ToySystem.Server> cluster = toy.start(1, SimSettings.RELIABLE);
     cluster.nodes().get(1).kill();
 
     List<String> seen = new ArrayList<>();
@@ -118,7 +118,7 @@ class SimClusterTest {
 
   @Test
   void serves_clients_until_they_are_closed() throws Exception {
-    Cluster cluster = toy.start(1, SimSettings.CALM);
+    Cluster cluster = toy.start(1, SimSettings.RELIABLE);
     List<Object> results = new ArrayList<>();
 
     Client client = cluster.open(7);
@@ -133,7 +133,7 @@ class SimClusterTest {
 
   @Test
   void leaves_the_client_of_a_paused_node_to_its_own_time_limit() throws Exception {
-    Cluster cluster = toy.start(1, SimSettings.CALM);
+    Cluster cluster = toy.start(1, SimSettings.RELIABLE);
     List<Op.Type> results = new ArrayList<>();
     cluster.nodes().getFirst().pause();
 
@@ -185,7 +185,7 @@ class SimClusterTest {
             ClusterFailed.class,
             () ->
                 new SimCluster<>(
-                    toy, ToySystem.THREE, 1, SimSettings.CALM, SimSettings.CALM, toy.time));
+                    toy, ToySystem.THREE, 1, SimSettings.RELIABLE, SimSettings.RELIABLE, toy.time));
 
     assertEquals(
         "the cluster did not start: n1 crashed at its start: java.lang.IllegalStateException: the"
@@ -195,7 +195,7 @@ class SimClusterTest {
 
   @Test
   void is_silent_once_it_is_closed() throws Exception {
-    Cluster cluster = toy.start(1, SimSettings.CALM);
+    Cluster cluster = toy.start(1, SimSettings.RELIABLE);
     toy.server("n1").chatter();
     toy.pass(50 * MS);
 

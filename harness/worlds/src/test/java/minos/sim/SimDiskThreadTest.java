@@ -51,7 +51,7 @@ class SimDiskThreadTest {
   @Test
   void lets_the_program_go_on_meanwhile_and_keeps_the_order_of_queued_work() throws Exception {
     ToySystem toy = new ToySystem();
-    toy.start(1, SimSettings.CALM);
+    toy.start(1, SimSettings.RELIABLE);
     SimDiskThread disk = toy.host("n1").diskThread();
     List<String> ran = new ArrayList<>();
 

@@ -34,7 +34,7 @@ class SimNetworkTest {
 
   @Test
   void cuts_one_way_and_nothing_else() throws Exception {
-    Cluster cluster = toy.start(1, SimSettings.CALM);
+    Cluster cluster = toy.start(1, SimSettings.RELIABLE);
 
     cluster.network().drop(N2_IGNORES_N1);
     toy.host("n1").send("n2", "there");
@@ -48,7 +48,7 @@ class SimNetworkTest {
 
   @Test
   void proves_a_cut_by_probes_and_a_heal_by_what_was_dropped() throws Exception {
-    Cluster cluster = toy.start(1, SimSettings.CALM);
+    Cluster cluster = toy.start(1, SimSettings.RELIABLE);
 
     List<String> cut = cluster.network().drop(N2_IGNORES_N1).observations();
     toy.host("n1").send("n2", "there");
@@ -63,7 +63,7 @@ class SimNetworkTest {
 
   @Test
   void replaces_a_grudge_by_the_next_and_heals_the_last() throws Exception {
-    Cluster cluster = toy.start(1, SimSettings.CALM);
+    Cluster cluster = toy.start(1, SimSettings.RELIABLE);
 
     cluster.network().drop(N2_IGNORES_N1);
     cluster.network().drop(new Grudge(Map.of("n3", Set.of("n1"))));
@@ -80,7 +80,7 @@ class SimNetworkTest {
 
   @Test
   void drops_what_is_on_its_way_when_the_cut_comes() throws Exception {
-    Cluster cluster = toy.start(1, SimSettings.CALM);
+    Cluster cluster = toy.start(1, SimSettings.RELIABLE);
 
     toy.host("n1").send("n2", "on its way");
     cluster.network().drop(N2_IGNORES_N1);
@@ -94,7 +94,10 @@ class SimNetworkTest {
   @Test
   void delivers_messages_after_the_cut_if_their_connection_outlives_it() throws Exception {
     Cluster cluster =
-        toy.start(1, CalmSettings.with(new Retransmission(0, SimSettings.CALM.tcp().resend(), 1)));
+        toy.start(
+            1,
+            CalmSettings.with(
+                new Retransmission(0, SimSettings.RELIABLE.tcp().retransmitDelay(), 1)));
 
     cluster.network().drop(N2_IGNORES_N1);
     toy.host("n1").send("n2", "late");
@@ -122,7 +125,7 @@ class SimNetworkTest {
 
   @Test
   void lets_no_client_reach_a_node_that_drops_their_packets() throws Exception {
-    Cluster cluster = toy.start(1, SimSettings.CALM);
+    Cluster cluster = toy.start(1, SimSettings.RELIABLE);
     Client client = cluster.open(7);
 
     List<String> cut =
@@ -139,7 +142,7 @@ class SimNetworkTest {
 
   @Test
   void lets_a_client_be_heard_and_hear_nothing_where_replies_are_dropped() throws Exception {
-    Cluster cluster = toy.start(1, SimSettings.CALM);
+    Cluster cluster = toy.start(1, SimSettings.RELIABLE);
     Client client = cluster.open(7);
 
     List<String> cut =
@@ -155,7 +158,7 @@ class SimNetworkTest {
 
   @Test
   void tells_the_sender_at_once_where_it_rejects() throws Exception {
-    Cluster cluster = toy.start(1, SimSettings.CALM);
+    Cluster cluster = toy.start(1, SimSettings.RELIABLE);
 
     cluster.network().drop(N2_IGNORES_N1.in(Grudge.Manner.REJECT));
     toy.host("n1").send("n2", "there");
@@ -169,7 +172,7 @@ class SimNetworkTest {
 
   @Test
   void cuts_and_joins_by_turns_where_it_flaps() throws Exception {
-    Cluster cluster = toy.start(1, SimSettings.CALM);
+    Cluster cluster = toy.start(1, SimSettings.RELIABLE);
 
     cluster.network().drop(N2_IGNORES_N1.in(Grudge.Manner.FLAP));
     for (int quarter = 0; quarter < 8; quarter++) {
@@ -195,7 +198,7 @@ class SimNetworkTest {
   })
   void disturbs_the_links_of_a_node_and_counts_it(
       Trouble trouble, long amount, int least, int most, int millis) throws Exception {
-    Cluster cluster = toy.start(1, SimSettings.CALM);
+    Cluster cluster = toy.start(1, SimSettings.RELIABLE);
     Disturbance wanted = new Disturbance(trouble, Map.of("n1", amount));
 
     List<String> seen = cluster.network().disturb(wanted).observations();
@@ -220,7 +223,7 @@ class SimNetworkTest {
   @Test
   void keeps_messages_back_where_links_are_slow_and_loses_those_that_would_wait_for_long()
       throws Exception {
-    Cluster cluster = toy.start(1, SimSettings.CALM);
+    Cluster cluster = toy.start(1, SimSettings.RELIABLE);
 
     cluster.network().disturb(new Disturbance(Trouble.RATE, Map.of("n1", 1000L)));
     IntStream.range(0, 1000).forEach(i -> toy.host("n1").send("n2", i));
@@ -235,7 +238,7 @@ class SimNetworkTest {
 
   @Test
   void swallows_what_goes_to_a_node_by_half_open_links_and_not_what_it_says() throws Exception {
-    Cluster cluster = toy.start(1, SimSettings.CALM);
+    Cluster cluster = toy.start(1, SimSettings.RELIABLE);
 
     Evidence evidence =
         cluster.network().disturb(new Disturbance(Trouble.HALF_OPEN, Map.of("n1", 1000L)));
@@ -265,7 +268,7 @@ class SimNetworkTest {
   @CsvSource({"n2, n9", "n9, n2", "n2, n2"})
   void refuses_a_grudge_over_links_that_are_not_there(String target, String source)
       throws Exception {
-    Cluster cluster = toy.start(1, SimSettings.CALM);
+    Cluster cluster = toy.start(1, SimSettings.RELIABLE);
     Grudge grudge = new Grudge(Map.of(target, Set.of(source)));
 
     FaultNotInjected refusal =
@@ -278,7 +281,7 @@ class SimNetworkTest {
 
   @Test
   void lets_messages_overtake_one_another_within_its_bounds() throws Exception {
-    toy.start(1, SimSettings.CALM);
+    toy.start(1, SimSettings.RELIABLE);
     List<String> sent = IntStream.range(0, 200).mapToObj(i -> "n1: " + i).toList();
 
     IntStream.range(0, 200).forEach(i -> toy.host("n1").send("n2", i));
@@ -294,7 +297,7 @@ class SimNetworkTest {
 
   @Test
   void sometimes_takes_much_longer_than_usual() throws Exception {
-    toy.start(1, SimSettings.CALM);
+    toy.start(1, SimSettings.RELIABLE);
 
     IntStream.range(0, 1000).forEach(i -> toy.host("n1").send("n2", i));
     toy.pass(MS + 1);
@@ -320,7 +323,10 @@ class SimNetworkTest {
   @Test
   void delivers_late_what_it_has_to_send_again() throws Exception {
     Cluster cluster =
-        toy.start(1, CalmSettings.with(new Retransmission(1, SimSettings.CALM.tcp().resend(), 0)));
+        toy.start(
+            1,
+            CalmSettings.with(
+                new Retransmission(1, SimSettings.RELIABLE.tcp().retransmitDelay(), 0)));
 
     toy.host("n1").send("n2", "late");
     cluster.open(7).invoke(asking("echo"), done -> {});

@@ -32,7 +32,7 @@ class SimNodeTest {
 
   @Test
   void forgets_all_but_its_disk_when_it_is_killed() throws Exception {
-    Node n1 = startN1(SimSettings.CALM);
+    Node n1 = startN1(SimSettings.RELIABLE);
     toy.host("n2").send("n1", "add");
     toy.pass(40 * MS);
     ToySystem.Server first = toy.server("n1");
@@ -50,7 +50,7 @@ class SimNodeTest {
 
   @Test
   void takes_its_timers_and_the_messages_to_it_into_the_grave() throws Exception {
-    Node n1 = startN1(SimSettings.CALM);
+    Node n1 = startN1(SimSettings.RELIABLE);
     toy.host("n1").after(MS, () -> ran.add("timer of the first life"));
     toy.host("n2").send("n1", "to the first life");
 
@@ -92,7 +92,7 @@ class SimNodeTest {
 
   @Test
   void sends_nothing_and_runs_nothing_until_its_fsync_is_over() throws Exception {
-    Node n1 = startN1(SimSettings.CALM);
+    Node n1 = startN1(SimSettings.RELIABLE);
     Saboteur.Report unused = n1.saboteur().slowForces(500);
     toy.host("n2").send("n1", "add");
     toy.host("n1").after(100 * MS, () -> ran.add("timer"));
@@ -108,7 +108,7 @@ class SimNodeTest {
 
   @Test
   void dies_of_a_failed_assertion_and_of_a_crash_that_a_library_has_swallowed() throws Exception {
-    Cluster cluster = toy.start(1, SimSettings.CALM);
+    Cluster cluster = toy.start(1, SimSettings.RELIABLE);
     SimProgramEnvironment n2 = toy.host("n2");
     toy.host("n3").send("n1", "assert");
     n2.after(
@@ -130,7 +130,7 @@ class SimNodeTest {
 
   @Test
   void loses_its_power_in_about_every_other_kill() throws Exception {
-    Node n1 = startN1(SimSettings.CALM);
+    Node n1 = startN1(SimSettings.RELIABLE);
     for (int i = 0; i < 100; i++) {
       n1.kill();
       n1.start();
@@ -143,7 +143,7 @@ class SimNodeTest {
 
   @Test
   void does_after_a_pause_what_came_meanwhile_in_order_and_by_the_later_clock() throws Exception {
-    Node n1 = startN1(SimSettings.CALM);
+    Node n1 = startN1(SimSettings.RELIABLE);
     SimProgramEnvironment host = toy.host("n1");
     long start = host.nanos();
 
@@ -166,7 +166,7 @@ class SimNodeTest {
 
   @Test
   void runs_no_timer_that_is_cancelled_even_if_it_waited_for_the_end_of_a_pause() throws Exception {
-    Node n1 = startN1(SimSettings.CALM);
+    Node n1 = startN1(SimSettings.RELIABLE);
     Time.Timer never = toy.host("n1").after(MS, () -> ran.add("cancelled before it was due"));
     List<Time.Timer> late = new ArrayList<>();
     toy.host("n1").after(2 * MS, () -> late.forEach(Time.Timer::cancel));
@@ -183,7 +183,7 @@ class SimNodeTest {
 
   @Test
   void dies_of_what_its_program_throws_and_says_so_in_its_log() throws Exception {
-    Node n1 = startN1(SimSettings.CALM);
+    Node n1 = startN1(SimSettings.RELIABLE);
 
     toy.host("n2").send("n1", "die");
     toy.pass(40 * MS);
@@ -203,7 +203,7 @@ class SimNodeTest {
 
   @Test
   void dies_of_a_storm_of_messages_instead_of_going_on_for_ever() throws Exception {
-    SimCluster<ToySystem.Server> cluster = toy.start(1, SimSettings.CALM);
+    SimCluster<ToySystem.Server> cluster = toy.start(1, SimSettings.RELIABLE);
     for (int message = 0; message < 100_002; message++) {
       toy.host("n1").send("n2", "hello");
     }
@@ -218,7 +218,7 @@ class SimNodeTest {
 
   @Test
   void does_not_count_as_started_if_it_dies_on_its_way_up() throws Exception {
-    Node n1 = startN1(SimSettings.CALM);
+    Node n1 = startN1(SimSettings.RELIABLE);
     n1.kill();
     toy.broken = true;
 
@@ -232,7 +232,7 @@ class SimNodeTest {
 
   @Test
   void can_be_told_twice_but_not_be_paused_when_it_is_gone() throws Exception {
-    Node n1 = startN1(SimSettings.CALM);
+    Node n1 = startN1(SimSettings.RELIABLE);
     ToySystem.Server first = toy.server("n1");
 
     n1.start();
@@ -249,7 +249,7 @@ class SimNodeTest {
 
   @Test
   void has_a_clock_and_chances_of_its_own_in_each_life() throws Exception {
-    Node n1 = startN1(SimSettings.CALM);
+    Node n1 = startN1(SimSettings.RELIABLE);
     long clock = toy.host("n1").nanos();
     long chance = toy.host("n1").random().nextLong();
 

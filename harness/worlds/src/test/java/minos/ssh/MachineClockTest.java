@@ -120,7 +120,7 @@ class MachineClockTest {
         FaultNotInjected.class,
         () ->
             host.run("echo ran >>" + folder + "/calls; kill -9 $(cut -d' ' -f4 /proc/$PPID/stat)"));
-    assertEquals("ran", host.output("cat " + folder + "/calls"));
+    assertEquals("ran", host.runOrFail("cat " + folder + "/calls"));
     assertEquals(Optional.empty(), host.release());
   }
 }

@@ -44,7 +44,7 @@ class MachineInstallationTest {
                 "-c",
                 "mkdir project && cd project && umask 022 && touch store.py && umask 077"
                     + " && mkdir certs && echo secret >'certs/node 1.key' && echo old >settings")
-            .in(folder)
+            .inFolder(folder)
             .run(Duration.ofSeconds(10))
             .succeeded());
   }
@@ -53,7 +53,7 @@ class MachineInstallationTest {
     RemoteHost host = new StandInHost(folder, "").connect();
     Path project = folder.resolve("project");
     MachineInstallation.of("small", project, FileArchives.projectFiles(project), script)
-        .ensureOn(
+        .ensureInstalled(
             List.of(new MachineInstallation.Target(host, "0:0")),
             folder.resolve("files.tar"),
             StartProgress.NONE);

@@ -37,7 +37,7 @@ class PowerCycleTest {
   }
 
   private LocalProgram shell(String script) {
-    return LocalProgram.of("sh", "-c", script).in(folder);
+    return LocalProgram.of("sh", "-c", script).inFolder(folder);
   }
 
   private boolean isUp() {
@@ -57,9 +57,9 @@ class PowerCycleTest {
             .contains("still answers"));
     assertFalse(cycle.isOff());
     Files.createFile(folder.resolve("now"));
-    assertTrue(cycle.isOffInTheEnd());
+    assertTrue(cycle.awaitLateShutdown());
     cycle.switchOn(this::isUp);
-    assertFalse(cycle.isOffInTheEnd());
+    assertFalse(cycle.awaitLateShutdown());
   }
 
   @Test

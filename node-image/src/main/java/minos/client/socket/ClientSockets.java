@@ -19,10 +19,10 @@ final class ClientSockets {
    */
   static final Duration PING_INTERVAL = Duration.ofSeconds(5);
 
-  private static final int CONNECT_MILLIS = 1000;
+  private static final int CONNECT_TIMEOUT_MILLIS = 1000;
 
   /** Servers answer pings, so a connection that is silent for this long is dead. */
-  private static final int SILENCE_MILLIS = 12_000;
+  private static final int READ_TIMEOUT_MILLIS = 12_000;
 
   private static final int BUFFER_BYTES = 64 << 10;
 
@@ -30,35 +30,35 @@ final class ClientSockets {
    * The first Java version in which a virtual thread that waits for a monitor does not block its
    * carrier thread.
    */
-  private static final int FIRST_WITHOUT_PINNING = 24;
+  private static final int FIRST_JDK_WITHOUT_PINNING = 24;
 
   private ClientSockets() {}
 
-  /** Opens a connection that will last, and writes the hello; see {@link #greet}. */
+  /** Opens a long-lived connection, and writes the hello; see {@link #greet}. */
   static FrameStream connect(
       Socket socket, InetSocketAddress address, Optional<NodeId> server, Credentials credentials)
       throws IOException {
-    socket.connect(address, CONNECT_MILLIS);
-    socket.setSoTimeout(SILENCE_MILLIS);
+    socket.connect(address, CONNECT_TIMEOUT_MILLIS);
+    socket.setSoTimeout(READ_TIMEOUT_MILLIS);
     return greet(socket, server, credentials);
   }
 
   /**
-   * Starts TLS if the credentials have it, and writes the hello, which the next flush sends.
+   * Starts TLS if the credentials configure it, and writes the hello, which the next flush sends.
    *
-   * @param server that must answer; empty for any
+   * @param server the server that must answer; empty for any
    */
   static FrameStream greet(Socket socket, Optional<NodeId> server, Credentials credentials)
       throws IOException {
     socket.setTcpNoDelay(true);
-    Socket trusted = credentials.toServer(socket, server.map(NodeId::name));
+    Socket trusted = credentials.secureOutgoing(socket, server.map(NodeId::name));
     FrameStream stream = new FrameStream(trusted, socket, BUFFER_BYTES, new TrafficCounters());
     stream.write(new Frame.Hello(Optional.empty(), server, credentials.token()));
     return stream;
   }
 
   static Thread.Builder thread(String name) {
-    return Runtime.version().feature() < FIRST_WITHOUT_PINNING
+    return Runtime.version().feature() < FIRST_JDK_WITHOUT_PINNING
         ? Thread.ofPlatform().daemon().name(name)
         : Thread.ofVirtual().name(name);
   }

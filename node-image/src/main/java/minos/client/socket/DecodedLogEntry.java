@@ -24,6 +24,8 @@ public record DecodedLogEntry(
     Optional<Command> command,
     Optional<Membership> membership) {
   /**
+   * Decodes a log entry.
+   *
    * @throws MalformedBytesException if a newer version wrote the entry
    */
   public static DecodedLogEntry of(Entry entry) throws MalformedBytesException {

@@ -15,8 +15,8 @@ import minos.wire.FrameStream;
 /**
  * Sends {@link ServerAdminRequest}s to a particular server, each over a new connection.
  *
- * @param credentials of this client
- * @param timeout for the connection, and again for the answer
+ * @param credentials this client's credentials
+ * @param timeout applies to connecting, and again to waiting for the answer
  */
 public record ServerAdminClient(Credentials credentials, Duration timeout) {
   /**

@@ -25,7 +25,10 @@ final class ServerConnection {
   private final Thread thread;
 
   /**
-   * @param listener receives the responses and at last the end, on the threads of the connection
+   * Creates a connection without starting it.
+   *
+   * @param listener receives the responses and finally the disconnect event, on the threads of the
+   *     connection
    */
   ServerConnection(
       NodeId server,
@@ -49,7 +52,7 @@ final class ServerConnection {
 
   /** Sends a request without blocking. */
   void send(ClientRequest request) {
-    outbox.addNewest(new Frame.Ask(request));
+    outbox.addDroppingOldest(new Frame.Ask(request));
   }
 
   /** Closes the connection; its threads end soon afterwards. */
@@ -62,9 +65,9 @@ final class ServerConnection {
     try (Socket socket = new Socket()) {
       FrameStream stream = ClientSockets.connect(socket, address, Optional.of(server), credentials);
       connected = true;
-      Thread reader = ClientSockets.thread("from-" + server).start(() -> read(stream));
+      Thread reader = ClientSockets.thread("from-" + server).start(() -> readLoop(stream));
       try {
-        pump(stream);
+        writeLoop(stream);
       } finally {
         stream.close();
         reader.join();
@@ -78,7 +81,7 @@ final class ServerConnection {
     }
   }
 
-  private void pump(FrameStream stream) throws IOException, InterruptedException {
+  private void writeLoop(FrameStream stream) throws IOException, InterruptedException {
     while (true) {
       var frames = outbox.takeAll(ClientSockets.PING_INTERVAL.toNanos());
       if (frames.isEmpty()) {
@@ -91,7 +94,7 @@ final class ServerConnection {
     }
   }
 
-  private void read(FrameStream stream) {
+  private void readLoop(FrameStream stream) {
     try {
       while (true) {
         Frame frame = stream.read(Frame.MAX_BYTES);

@@ -56,29 +56,31 @@ public final class SocketClient implements AutoCloseable {
   private boolean closed;
 
   /**
-   * @param servers with their addresses, the first in iteration order first
-   * @param credentials of this client
-   * @param limit time limit of a call
-   * @param clock monotonic, in nanoseconds
+   * Creates a client.
+   *
+   * @param servers the servers with their addresses; the first in iteration order is tried first
+   * @param credentials this client's credentials
+   * @param callTimeout the timeout of a call
+   * @param clock a monotonic clock, in nanoseconds
    */
   public SocketClient(
       Map<NodeId, InetSocketAddress> servers,
       Credentials credentials,
-      Duration limit,
+      Duration callTimeout,
       long seed,
       LongSupplier clock) {
-    this(servers, credentials, limit, RaftRules.OF_THE_PAPER, seed, clock);
+    this(servers, credentials, callTimeout, RaftRules.OF_THE_PAPER, seed, clock);
   }
 
   /**
-   * Creates a client with other rules.
+   * Creates a client with custom rules.
    *
-   * @param rules of which only those for clients are used
+   * @param rules only the client rules are used
    */
   public SocketClient(
       Map<NodeId, InetSocketAddress> servers,
       Credentials credentials,
-      Duration limit,
+      Duration callTimeout,
       RaftRules rules,
       long seed,
       LongSupplier clock) {
@@ -86,7 +88,7 @@ public final class SocketClient implements AutoCloseable {
     this.credentials = credentials;
     this.clock = clock;
     this.core =
-        new ClientCore(List.copyOf(servers.keySet()), limit, rules, seed, clock.getAsLong());
+        new ClientCore(List.copyOf(servers.keySet()), callTimeout, rules, seed, clock.getAsLong());
   }
 
   /**
@@ -118,30 +120,32 @@ public final class SocketClient implements AutoCloseable {
   /** Closes all connections. Calls in progress end as indeterminate. */
   @Override
   public void close() {
-    List<Consumer<CallOutcome>> last;
+    List<Consumer<CallOutcome>> pendingCallbacks;
     lock.lock();
     try {
       closed = true;
       connections.values().forEach(ServerConnection::close);
       connections.clear();
-      last = List.copyOf(callbacks.values());
+      pendingCallbacks = List.copyOf(callbacks.values());
       callbacks.clear();
     } finally {
       lock.unlock();
     }
-    last.forEach(outcome -> outcome.accept(new CallOutcome.Indeterminate("the client was closed")));
+    pendingCallbacks.forEach(
+        outcome -> outcome.accept(new CallOutcome.Indeterminate("the client was closed")));
   }
 
   /**
    * Runs a step of the core, and then the callbacks of the calls that have ended.
    *
-   * @param next called under the same lock as the step; returns null if there is nothing to do
+   * @param eventSupplier called under the same lock as the step; returns null if there is nothing
+   *     to do
    */
-  private void step(Supplier<ClientCore.@Nullable Event> next) {
+  private void step(Supplier<ClientCore.@Nullable Event> eventSupplier) {
     List<Runnable> finished = new ArrayList<>(1);
     lock.lock();
     try {
-      ClientCore.Event event = next.get();
+      ClientCore.Event event = eventSupplier.get();
       if (event != null && !closed) {
         core.step(new ClientCore.Event.Tick(clock.getAsLong()), e -> carryOut(e, finished));
         core.step(event, effect -> carryOut(effect, finished));
@@ -175,7 +179,10 @@ public final class SocketClient implements AutoCloseable {
     return connection;
   }
 
-  /** Keeps the earliest deadline; if that comes too early, the next step sets it again. */
+  /**
+   * Schedules the timer for the earliest deadline; if it fires too early, the next step schedules
+   * it again.
+   */
   private void setAlarm(long deadlineNanos) {
     if (deadlineNanos < alarmAt) {
       alarmAt = deadlineNanos;
@@ -191,7 +198,10 @@ public final class SocketClient implements AutoCloseable {
     });
   }
 
-  /** Ignores the end of an old connection, which must not be taken for that of its successor. */
+  /**
+   * Passes an event to the core, but ignores the disconnect of a connection that has already been
+   * replaced.
+   */
   private void onEvent(ServerConnection from, ClientCore.Event event) {
     step(() ->
         event instanceof ClientCore.Event.Received || connections.remove(from.server(), from)

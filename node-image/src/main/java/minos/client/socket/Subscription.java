@@ -40,7 +40,9 @@ public final class Subscription implements AutoCloseable {
   }
 
   /**
-   * @param from index of the first entry, at least 1; it may not exist yet
+   * Connects to a server and subscribes.
+   *
+   * @param from the index of the first entry, at least 1; the entry need not exist yet
    */
   public static Subscription open(InetSocketAddress server, Credentials credentials, long from)
       throws IOException {

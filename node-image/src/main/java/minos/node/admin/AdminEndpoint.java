@@ -17,7 +17,7 @@ import minos.node.json.JsonFormatter;
  * /sabotage}.
  */
 public final class AdminEndpoint implements Closeable {
-  private static final int ORDER_BYTES = 1000;
+  private static final int COMMAND_BYTES_MAX = 1000;
   private static final String JSON = "application/json";
   private static final String PROMETHEUS = "text/plain; version=0.0.4; charset=utf-8";
 
@@ -25,8 +25,10 @@ public final class AdminEndpoint implements Closeable {
   private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
 
   /**
-   * @param status the answer as JSON; throws if the server cannot answer now
-   * @param metrics the same in Prometheus' format
+   * Binds the endpoint to an address.
+   *
+   * @param status supplies the status as JSON; throws if the server cannot answer now
+   * @param metrics supplies the metrics in Prometheus' format, and throws likewise
    */
   public AdminEndpoint(InetSocketAddress address, Supplier<String> status, Supplier<String> metrics)
       throws IOException {
@@ -56,19 +58,20 @@ public final class AdminEndpoint implements Closeable {
   }
 
   /**
-   * Allows commands in {@code POST /sabotage} from now on.
+   * Enables commands at {@code POST /sabotage}.
    *
-   * @param orders returns JSON; throws IllegalArgumentException with one line for an unknown
-   *     command
+   * @param commandHandler executes a command and returns JSON; throws IllegalArgumentException with
+   *     a one-line message for an unknown command
    */
-  public void obey(UnaryOperator<String> orders) {
+  public void enableSabotage(UnaryOperator<String> commandHandler) {
     server.createContext(
         "/sabotage",
         exchange -> {
-          String order =
-              new String(exchange.getRequestBody().readNBytes(ORDER_BYTES), StandardCharsets.UTF_8);
+          String command =
+              new String(
+                  exchange.getRequestBody().readNBytes(COMMAND_BYTES_MAX), StandardCharsets.UTF_8);
           try {
-            answer(exchange, 200, JSON, orders.apply(order) + "\n");
+            answer(exchange, 200, JSON, commandHandler.apply(command) + "\n");
           } catch (IllegalArgumentException e) {
             answer(exchange, 400, JSON, error(e));
           }
@@ -76,7 +79,7 @@ public final class AdminEndpoint implements Closeable {
   }
 
   private static String error(RuntimeException why) {
-    return "{\"error\":" + JsonFormatter.text(String.valueOf(why.getMessage())) + "}\n";
+    return "{\"error\":" + JsonFormatter.quote(String.valueOf(why.getMessage())) + "}\n";
   }
 
   public void start() {

@@ -39,15 +39,15 @@ public final class DurationHistogram {
 
   /** Writes the histogram in seconds, with cumulative buckets as the format requires. */
   void addTo(PrometheusText to, String name, String help) {
-    to.head(name, "histogram", help);
-    long below = 0;
+    to.addHeader(name, "histogram", help);
+    long cumulativeCount = 0;
     for (int i = 0; i < BOUNDS_MICROS.length; i++) {
-      below += counts.get(i);
-      to.sample(name + "_bucket{le=\"" + BOUNDS_MICROS[i] / 1e6 + "\"}", below);
+      cumulativeCount += counts.get(i);
+      to.sample(name + "_bucket{le=\"" + BOUNDS_MICROS[i] / 1e6 + "\"}", cumulativeCount);
     }
-    below += counts.get(BOUNDS_MICROS.length);
-    to.sample(name + "_bucket{le=\"+Inf\"}", below);
+    cumulativeCount += counts.get(BOUNDS_MICROS.length);
+    to.sample(name + "_bucket{le=\"+Inf\"}", cumulativeCount);
     to.sample(name + "_sum", sumNanos.sum() / 1e9);
-    to.sample(name + "_count", below);
+    to.sample(name + "_count", cumulativeCount);
   }
 }

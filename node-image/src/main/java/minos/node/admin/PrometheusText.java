@@ -21,7 +21,7 @@ public final class PrometheusText {
   /** Adds several values of one metric, distinguished by labels. */
   public PrometheusText labelled(
       String name, String type, String help, Map<String, Long> byLabels) {
-    head(name, type, help);
+    addHeader(name, type, help);
     byLabels.forEach((labels, value) -> sample(name + "{" + labels + "}", value));
     return this;
   }
@@ -38,12 +38,12 @@ public final class PrometheusText {
   }
 
   private PrometheusText single(String name, String type, String help, long value) {
-    head(name, type, help);
+    addHeader(name, type, help);
     sample(name, value);
     return this;
   }
 
-  void head(String name, String type, String help) {
+  void addHeader(String name, String type, String help) {
     text.append("# HELP ").append(PREFIX).append(name).append(' ').append(help).append('\n');
     text.append("# TYPE ").append(PREFIX).append(name).append(' ').append(type).append('\n');
   }

@@ -17,13 +17,13 @@ public final class ServerCounters implements Consumer<NodeEvent> {
     private final LongAdder answered = new LongAdder();
     private final LongAdder rejected = new LongAdder();
     private final LongAdder indeterminate = new LongAdder();
-    private final DurationHistogram seconds = new DurationHistogram();
+    private final DurationHistogram latency = new DurationHistogram();
 
     void add(ClientResponse response, long nanos) {
       switch (response) {
         case ClientResponse.Answered r -> {
           answered.increment();
-          seconds.record(nanos);
+          latency.record(nanos);
         }
         case ClientResponse.Administered r -> answered.increment();
         case ClientResponse.Declined r -> rejected.increment();
@@ -60,9 +60,9 @@ public final class ServerCounters implements Consumer<NodeEvent> {
   /**
    * Counts an answered request.
    *
-   * @param nanos since it was accepted
+   * @param nanos the time since the request was accepted
    */
-  public void answered(ClientRequest request, ClientResponse response, long nanos) {
+  public void recordResponse(ClientRequest request, ClientResponse response, long nanos) {
     switch (request) {
       case ClientRequest.Propose p -> proposals.add(response, nanos);
       case ClientRequest.Read r -> reads.add(response, nanos);
@@ -75,8 +75,8 @@ public final class ServerCounters implements Consumer<NodeEvent> {
     to.labelled("proposals_total", "counter", "Client commands by outcome.", proposals.byLabel())
         .labelled("reads_total", "counter", "Client reads by outcome.", reads.byLabel())
         .histogram(
-            "proposal_seconds", "Time from accepting a command to its response.", proposals.seconds)
-        .histogram("read_seconds", "Time from accepting a read to its response.", reads.seconds)
+            "proposal_seconds", "Time from accepting a command to its response.", proposals.latency)
+        .histogram("read_seconds", "Time from accepting a read to its response.", reads.latency)
         .histogram("append_seconds", "Duration of writes to the log, without fsync.", appends)
         .histogram("fsync_seconds", "Duration of the log's fsyncs.", fsyncs)
         .counter(

@@ -17,10 +17,12 @@ import minos.node.net.HostPort;
 final class CommandLineFlags {
   private static final long POSITIVE_MAX = 3_600_000;
 
-  private final Map<String, List<String>> given = new HashMap<>();
+  private final Map<String, List<String>> valuesByFlag = new HashMap<>();
 
   /**
-   * @param arguments flags and values in turn
+   * Parses the command line.
+   *
+   * @param arguments alternating flags and values
    * @param known all valid flags, with their dashes
    */
   CommandLineFlags(List<String> arguments, Set<String> known) {
@@ -32,22 +34,22 @@ final class CommandLineFlags {
       if (i + 1 == arguments.size()) {
         throw new IllegalArgumentException(option + ": needs a value; see --help");
       }
-      given.computeIfAbsent(option, key -> new ArrayList<>()).add(arguments.get(i + 1));
+      valuesByFlag.computeIfAbsent(option, key -> new ArrayList<>()).add(arguments.get(i + 1));
     }
   }
 
   /** Adds those options of a file that are not on the command line. */
-  void addWhatIsMissing(ConfigFile file) {
-    file.addTo(given);
+  void addDefaultsFrom(ConfigFile file) {
+    file.addTo(valuesByFlag);
   }
 
   boolean has(String option) {
-    return given.containsKey(option);
+    return valuesByFlag.containsKey(option);
   }
 
   /** Returns the value of a flag that may be given only once. */
-  Optional<String> one(String option) {
-    List<String> values = given.getOrDefault(option, List.of());
+  Optional<String> singleValue(String option) {
+    List<String> values = valuesByFlag.getOrDefault(option, List.of());
     if (values.size() > 1) {
       throw new IllegalArgumentException(
           option + ": given " + values.size() + " times; give it once");
@@ -56,14 +58,14 @@ final class CommandLineFlags {
   }
 
   String required(String option) {
-    return one(option)
+    return singleValue(option)
         .filter(value -> !value.isBlank())
         .orElseThrow(() -> new IllegalArgumentException(option + ": is required; see --help"));
   }
 
   /** Parses an integer from 1 to 3,600,000 (one hour in milliseconds). */
-  long positive(String option, long otherwise) {
-    long number = one(option).map(text -> number(option, text)).orElse(otherwise);
+  long positive(String option, long defaultValue) {
+    long number = singleValue(option).map(text -> number(option, text)).orElse(defaultValue);
     if (number < 1 || number > POSITIVE_MAX) {
       throw new IllegalArgumentException(option + " " + number + ": must be 1 to " + POSITIVE_MAX);
     }
@@ -71,7 +73,7 @@ final class CommandLineFlags {
   }
 
   Optional<Path> path(String option) {
-    return one(option).map(text -> path(option, text));
+    return singleValue(option).map(text -> path(option, text));
   }
 
   static Path path(String option, String text) {
@@ -98,12 +100,15 @@ final class CommandLineFlags {
     }
   }
 
-  /** Returns one of these words, the first by default. */
-  String word(String option, String... words) {
-    List<String> known = List.of(words);
-    String word = one(option).orElse(known.getFirst());
+  /**
+   * Returns the flag's value, which must be one of the given choices; the first choice is the
+   * default.
+   */
+  String choice(String option, String... choices) {
+    List<String> known = List.of(choices);
+    String word = singleValue(option).orElse(known.getFirst());
     if (!known.contains(word)) {
-      String others = String.join(", ", known.subList(0, words.length - 1));
+      String others = String.join(", ", known.subList(0, choices.length - 1));
       throw new IllegalArgumentException(
           "%s: '%s' is not %s or %s".formatted(option, word, others, known.getLast()));
     }

@@ -27,6 +27,8 @@ final class ConfigFile {
   private ConfigFile() {}
 
   /**
+   * Reads a configuration file.
+   *
    * @param known all valid flags
    * @param id this server's name, if given on the command line
    * @throws IllegalArgumentException with one line: file, line, key, and what to do
@@ -37,7 +39,7 @@ final class ConfigFile {
       throw new IllegalArgumentException(file + ":" + top.line() + ": expected an object");
     }
     ConfigFile config = new ConfigFile();
-    if (StudentClusterConfig.isOne(members.keySet())) {
+    if (StudentClusterConfig.isStudentFormat(members.keySet())) {
       new StudentClusterConfig(file, members, id).addTo(config);
     } else {
       members.forEach((key, value) -> config.add(file, known, (String) key, (Located) value));
@@ -62,11 +64,13 @@ final class ConfigFile {
       throw new IllegalArgumentException(
           file + ":" + value.line() + ": unknown key \"" + key + "\"; known are " + keys);
     }
-    set(option, text(file, key, value), at(file, key, value));
+    set(option, text(file, key, value), location(file, key, value));
   }
 
   /**
-   * @param origin names the option in messages about a wrong value
+   * Sets an option.
+   *
+   * @param origin where the value came from, for error messages
    */
   void set(String option, String text, String origin) {
     options.put(option, text);
@@ -79,7 +83,7 @@ final class ConfigFile {
   }
 
   /** Names a key in a message: file, line and key. */
-  static String at(Path file, Object key, Located value) {
+  static String location(Path file, Object key, Located value) {
     return file + ":" + value.line() + ": \"" + key + "\"";
   }
 
@@ -90,7 +94,7 @@ final class ConfigFile {
       case Map<?, ?> members when key.equals("peers") -> peers(file, members);
       default ->
           throw new IllegalArgumentException(
-              at(file, key, value)
+              location(file, key, value)
                   + ": expected "
                   + (key.equals("peers")
                       ? "{\"NAME\": \"HOST:PORT\", ...}"
@@ -103,7 +107,7 @@ final class ConfigFile {
     members.forEach((name, address) -> {
       if (!(((Located) address).value() instanceof String text)) {
         throw new IllegalArgumentException(
-            at(file, name, (Located) address) + ": expected \"HOST:PORT\"");
+            location(file, name, (Located) address) + ": expected \"HOST:PORT\"");
       }
       peers.add(name + "=" + text);
     });
@@ -111,9 +115,9 @@ final class ConfigFile {
   }
 
   /** Adds the options that are not on the command line. */
-  void addTo(Map<String, List<String>> given) {
-    origins.keySet().removeAll(given.keySet());
-    options.forEach((option, text) -> given.putIfAbsent(option, List.of(text)));
+  void addTo(Map<String, List<String>> valuesByFlag) {
+    origins.keySet().removeAll(valuesByFlag.keySet());
+    options.forEach((option, text) -> valuesByFlag.putIfAbsent(option, List.of(text)));
   }
 
   List<String> notes() {
@@ -124,12 +128,12 @@ final class ConfigFile {
    * Replaces the name of a flag in an error message by file, line and key, if its value came from
    * the file.
    */
-  IllegalArgumentException located(IllegalArgumentException lastErrorLine) {
-    String message = String.valueOf(lastErrorLine.getMessage());
+  IllegalArgumentException withFileLocation(IllegalArgumentException error) {
+    String message = String.valueOf(error.getMessage());
     String option = message.split("[ :]", 2)[0];
     String origin = origins.get(option);
     return origin == null
-        ? lastErrorLine
-        : new IllegalArgumentException(origin + message.substring(option.length()), lastErrorLine);
+        ? error
+        : new IllegalArgumentException(origin + message.substring(option.length()), error);
   }
 }

@@ -26,9 +26,9 @@ public record LogAndSecurityOptions(
   /**
    * The PEM files with certificates and private key.
    *
-   * @param certificate of this server, followed by any intermediate ones
+   * @param certificate this server's certificate, followed by any intermediate certificates
    * @param key its private key, PKCS#8
-   * @param authority certificates that sign those of servers and clients
+   * @param authority the CA certificates that sign server and client certificates
    */
   public record TlsFiles(Path certificate, Path key, Path authority) {}
 

@@ -8,9 +8,9 @@ import minos.raft.RaftTimeouts;
 /**
  * The options that change how a server runs Raft.
  *
- * @param flaws at most one id of a flaw
- * @param seed of the election timeouts
- * @param leaseDrift bound on clock drift (0.01 is 1 %) if leaders answer reads by lease
+ * @param flaws at most one flaw id
+ * @param seed the random seed for election timeouts
+ * @param leaseDrift the bound on clock drift (0.01 is 1 %) if leaders serve reads from a lease
  */
 public record RaftOptions(
     RaftTimeouts timeouts, List<String> flaws, Optional<Long> seed, OptionalDouble leaseDrift) {}

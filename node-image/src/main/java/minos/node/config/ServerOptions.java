@@ -25,7 +25,7 @@ import minos.raft.RaftTimeouts;
  *
  * @param listen where this server listens, if not at its own address
  * @param admin address of the admin endpoint, if any
- * @param operation event log, TLS and token
+ * @param logAndSecurity event log, TLS and token
  */
 public record ServerOptions(
     NodeId id,
@@ -33,7 +33,7 @@ public record ServerOptions(
     Optional<HostPort> listen,
     Optional<HostPort> admin,
     RaftOptions raft,
-    LogAndSecurityOptions operation,
+    LogAndSecurityOptions logAndSecurity,
     Peers peers) {
 
   /**
@@ -47,14 +47,14 @@ public record ServerOptions(
   public record Peers(Map<NodeId, HostPort> servers, boolean joins) {}
 
   /** The membership that applies until the log contains one. */
-  public Membership initial() {
+  public Membership initialMembership() {
     SortedMap<NodeId, Member> members = new TreeMap<>();
     peers.servers().forEach((id, address) -> members.put(id, Member.at(address.toString())));
     return peers.joins() ? Membership.EMPTY : Membership.of(members);
   }
 
   /** The address on which this server listens. */
-  public HostPort listensAt() {
+  public HostPort listenAddress() {
     return listen.orElseGet(this::address);
   }
 
@@ -138,8 +138,11 @@ public record ServerOptions(
       Exit codes: 0 stopped on request (143 after SIGTERM), 254 bad arguments, 255 failed.
       """;
 
-  /** The options with a value: all that the help names, but those that start something else. */
-  private static final Set<String> KNOWN =
+  /**
+   * The options that take a value: all that the help lists, except --cs3700, --maelstrom, --version
+   * and --help.
+   */
+  private static final Set<String> VALUE_FLAGS =
       Pattern.compile("--(?!cs3700|maelstrom|version|help)[a-z-]+")
           .matcher(HELP)
           .results()
@@ -147,25 +150,29 @@ public record ServerOptions(
           .collect(Collectors.toSet());
 
   /**
-   * @throws IllegalArgumentException with one line for the user
+   * Parses the command line, and the configuration file if it names one.
+   *
+   * @throws IllegalArgumentException with a one-line message for the user
    */
   public static ServerOptions parse(List<String> arguments) {
-    CommandLineFlags given = new CommandLineFlags(arguments, KNOWN);
+    CommandLineFlags flags = new CommandLineFlags(arguments, VALUE_FLAGS);
     Optional<ConfigFile> file =
-        given.path("--config").map(path -> ConfigFile.read(path, KNOWN, given.one("--id")));
-    file.ifPresent(given::addWhatIsMissing);
+        flags
+            .path("--config")
+            .map(path -> ConfigFile.read(path, VALUE_FLAGS, flags.singleValue("--id")));
+    file.ifPresent(flags::addDefaultsFrom);
     try {
-      return of(given, file.map(ConfigFile::notes).orElse(List.of()));
+      return of(flags, file.map(ConfigFile::notes).orElse(List.of()));
     } catch (IllegalArgumentException e) {
-      throw file.map(config -> config.located(e)).orElse(e);
+      throw file.map(config -> config.withFileLocation(e)).orElse(e);
     }
   }
 
-  private static ServerOptions of(CommandLineFlags given, List<String> notes) {
-    NodeId id = new NodeId(given.required("--id"));
-    Map<NodeId, HostPort> servers = servers(given.required("--peers"));
-    long timeout = given.positive("--election-timeout-ms", 300);
-    long heartbeat = given.positive("--heartbeat-ms", 50);
+  private static ServerOptions of(CommandLineFlags flags, List<String> notes) {
+    NodeId id = new NodeId(flags.required("--id"));
+    Map<NodeId, HostPort> servers = servers(flags.required("--peers"));
+    long timeout = flags.positive("--election-timeout-ms", 300);
+    long heartbeat = flags.positive("--heartbeat-ms", 50);
     if (heartbeat >= timeout) {
       throw new IllegalArgumentException(
           "--heartbeat-ms " + heartbeat + ": must be less than --election-timeout-ms " + timeout);
@@ -173,40 +180,40 @@ public record ServerOptions(
     ServerOptions options =
         new ServerOptions(
             id,
-            StorageOptions.of(given),
-            given.one("--listen").map(text -> CommandLineFlags.address("--listen", text)),
-            given
-                .one("--admin")
+            StorageOptions.of(flags),
+            flags.singleValue("--listen").map(text -> CommandLineFlags.address("--listen", text)),
+            flags
+                .singleValue("--admin")
                 .map(text -> text.startsWith(":") ? "127.0.0.1" + text : text)
                 .map(text -> CommandLineFlags.address("--admin", text)),
             new RaftOptions(
                 RaftTimeouts.ofMillis(timeout, heartbeat),
-                given.one("--flaw").stream().toList(),
-                given.one("--seed").map(text -> CommandLineFlags.number("--seed", text)),
-                drift(given.one("--lease-reads"))),
-            operation(given, notes),
-            new Peers(servers, given.word("--cluster", "new", "join").equals("join")));
+                flags.singleValue("--flaw").stream().toList(),
+                flags.singleValue("--seed").map(text -> CommandLineFlags.number("--seed", text)),
+                drift(flags.singleValue("--lease-reads"))),
+            logAndSecurity(flags, notes),
+            new Peers(servers, flags.choice("--cluster", "new", "join").equals("join")));
     HostPort ignored = options.address(); // throws if the address is missing
     return options;
   }
 
-  private static LogAndSecurityOptions operation(CommandLineFlags given, List<String> notes) {
+  private static LogAndSecurityOptions logAndSecurity(CommandLineFlags flags, List<String> notes) {
     List<String> tls = List.of("--tls-cert", "--tls-key", "--tls-ca");
-    List<Path> files = tls.stream().flatMap(option -> given.path(option).stream()).toList();
+    List<Path> files = tls.stream().flatMap(option -> flags.path(option).stream()).toList();
     if (!files.isEmpty() && files.size() < tls.size()) {
-      String missing = tls.stream().filter(o -> !given.has(o)).findFirst().orElseThrow();
+      String missing = tls.stream().filter(o -> !flags.has(o)).findFirst().orElseThrow();
       throw new IllegalArgumentException(
           missing + ": is required; --tls-cert, --tls-key and --tls-ca go together");
     }
     return new LogAndSecurityOptions(
-        given.path("--events"),
+        flags.path("--events"),
         files.isEmpty()
             ? Optional.empty()
             : Optional.of(
                 new LogAndSecurityOptions.TlsFiles(files.get(0), files.get(1), files.get(2))),
-        given.path("--client-token-file"),
+        flags.path("--client-token-file"),
         notes,
-        acceptsFaultCommands(given));
+        acceptsFaultCommands(flags));
   }
 
   private static Map<NodeId, HostPort> servers(String text) {
@@ -229,12 +236,12 @@ public record ServerOptions(
     return servers;
   }
 
-  private static boolean acceptsFaultCommands(CommandLineFlags given) {
-    boolean obeyed = given.word("--sabotage", "refused", "obeyed").equals("obeyed");
-    if (obeyed && !given.has("--admin")) {
+  private static boolean acceptsFaultCommands(CommandLineFlags flags) {
+    boolean enabled = flags.choice("--sabotage", "refused", "obeyed").equals("obeyed");
+    if (enabled && !flags.has("--admin")) {
       throw new IllegalArgumentException("--sabotage obeyed: also needs --admin HOST:PORT");
     }
-    return obeyed;
+    return enabled;
   }
 
   private static OptionalDouble drift(Optional<String> given) {

@@ -38,30 +38,31 @@ public record StorageOptions(
     TORN
   }
 
-  static StorageOptions of(CommandLineFlags given) {
-    Path data = CommandLineFlags.path("--data", given.required("--data"));
-    CompactionSettings usual = CompactionSettings.DEFAULT;
-    long after = size("--snapshot-after", given, usual.logBytes());
-    long kept = size("--keep-log", given, Math.min(usual.tailBytes(), after));
-    if (after < 1) {
+  static StorageOptions of(CommandLineFlags flags) {
+    Path data = CommandLineFlags.path("--data", flags.required("--data"));
+    CompactionSettings defaults = CompactionSettings.DEFAULT;
+    long snapshotAfterBytes = size("--snapshot-after", flags, defaults.logBytes());
+    long keepLogBytes =
+        size("--keep-log", flags, Math.min(defaults.tailBytes(), snapshotAfterBytes));
+    if (snapshotAfterBytes < 1) {
       throw new IllegalArgumentException("--snapshot-after 0: must be at least 1");
     }
     return new StorageOptions(
         data,
-        Kind.valueOf(given.word("--disk", "real", "volatile", "torn").toUpperCase(Locale.ROOT)),
-        new CompactionSettings(after, kept, usual.chunkBytes()),
-        segment(size("--segment", given, DurableLog.SEGMENT_BYTES)));
+        Kind.valueOf(flags.choice("--disk", "real", "volatile", "torn").toUpperCase(Locale.ROOT)),
+        new CompactionSettings(snapshotAfterBytes, keepLogBytes, defaults.chunkBytes()),
+        checkedSegmentBytes(size("--segment", flags, DurableLog.SEGMENT_BYTES)));
   }
 
-  private static int segment(long bytes) {
+  private static int checkedSegmentBytes(long bytes) {
     if (bytes < SEGMENT_MIN || bytes > SEGMENT_MAX) {
       throw new IllegalArgumentException("--segment " + bytes + ": must be 64k to 1g");
     }
     return (int) bytes;
   }
 
-  private static long size(String option, CommandLineFlags given, long usual) {
-    return given.one(option).map(text -> size(option, text)).orElse(usual);
+  private static long size(String option, CommandLineFlags flags, long defaultBytes) {
+    return flags.singleValue(option).map(text -> size(option, text)).orElse(defaultBytes);
   }
 
   private static long size(String option, String text) {

@@ -25,12 +25,13 @@ import minos.node.json.JsonReader.Located;
  * @param members of the JSON object, each a {@link Located}
  */
 record StudentClusterConfig(Path file, Map<?, ?> members, Optional<String> id) {
-  private static final List<String> NEEDED = List.of("peersPid", "peersHandle", "startAddress");
-  private static final List<String> WITHOUT_MEANING =
+  private static final List<String> REQUIRED_KEYS =
+      List.of("peersPid", "peersHandle", "startAddress");
+  private static final List<String> IGNORED_KEYS =
       List.of("selfHandle", "startMsgId", "bufSize", "timeOutRand");
-  private static final String TIMEOUT = "timeOutMin";
+  private static final String TIMEOUT_KEY = "timeOutMin";
 
-  static boolean isOne(Collection<?> keys) {
+  static boolean isStudentFormat(Collection<?> keys) {
     return keys.contains("peersPid") || keys.contains("startAddress");
   }
 
@@ -42,31 +43,31 @@ record StudentClusterConfig(Path file, Map<?, ?> members, Optional<String> id) {
           "--id: is required with this configuration file: which of " + pids + " is this server?");
     }
     if (!pids.contains(id.get())) {
-      throw wrong("peersPid", "must contain --id " + id.get());
+      throw invalid("peersPid", "must contain --id " + id.get());
     }
     String host = host();
     long start = number("startAddress");
     List<String> peers =
         pids.stream().map(pid -> pid + "=" + host + ":" + (start + Long.parseLong(pid))).toList();
-    config.set("--peers", String.join(",", peers), at("startAddress"));
-    if (members.containsKey(TIMEOUT)) {
-      long timeout = number(TIMEOUT);
-      config.set("--election-timeout-ms", "" + timeout, at(TIMEOUT));
-      config.set("--heartbeat-ms", "" + Math.clamp(timeout / 4, 1, 50), at(TIMEOUT));
+    config.set("--peers", String.join(",", peers), location("startAddress"));
+    if (members.containsKey(TIMEOUT_KEY)) {
+      long timeout = number(TIMEOUT_KEY);
+      config.set("--election-timeout-ms", "" + timeout, location(TIMEOUT_KEY));
+      config.set("--heartbeat-ms", "" + Math.clamp(timeout / 4, 1, 50), location(TIMEOUT_KEY));
     }
-    List<String> idle = WITHOUT_MEANING.stream().filter(members::containsKey).toList();
-    if (!idle.isEmpty()) {
-      config.note(file + ": " + String.join(", ", idle) + " are ignored (see --help)");
+    List<String> ignoredKeys = IGNORED_KEYS.stream().filter(members::containsKey).toList();
+    if (!ignoredKeys.isEmpty()) {
+      config.note(file + ": " + String.join(", ", ignoredKeys) + " are ignored (see --help)");
     }
   }
 
   private void requireKnownKeys() {
     for (Object key : members.keySet()) {
-      if (!NEEDED.contains(key) && !WITHOUT_MEANING.contains(key) && !key.equals(TIMEOUT)) {
-        throw wrong((String) key, "unknown key; remove it");
+      if (!REQUIRED_KEYS.contains(key) && !IGNORED_KEYS.contains(key) && !key.equals(TIMEOUT_KEY)) {
+        throw invalid((String) key, "unknown key; remove it");
       }
     }
-    for (String key : NEEDED) {
+    for (String key : REQUIRED_KEYS) {
       if (!members.containsKey(key)) {
         throw new IllegalArgumentException(file + ": \"" + key + "\" is missing");
       }
@@ -77,7 +78,7 @@ record StudentClusterConfig(Path file, Map<?, ?> members, Optional<String> id) {
     Set<String> pids = new LinkedHashSet<>();
     for (String pid : text("peersPid").split(",", -1)) {
       if (!pid.strip().matches("[0-9]{1,5}") || !pids.add(pid.strip())) {
-        throw wrong("peersPid", "expected distinct numbers such as \"1,2,3\"");
+        throw invalid("peersPid", "expected distinct numbers such as \"1,2,3\"");
       }
     }
     return pids;
@@ -86,7 +87,8 @@ record StudentClusterConfig(Path file, Map<?, ?> members, Optional<String> id) {
   private String host() {
     String host = text("peersHandle").replaceFirst("^[a-z]+://", "").replaceFirst(":$", "");
     if (!host.matches("[A-Za-z0-9.-]+")) {
-      throw wrong("peersHandle", "expected one host for all servers, such as \"tcp://127.0.0.1:\"");
+      throw invalid(
+          "peersHandle", "expected one host for all servers, such as \"tcp://127.0.0.1:\"");
     }
     return host;
   }
@@ -94,7 +96,7 @@ record StudentClusterConfig(Path file, Map<?, ?> members, Optional<String> id) {
   private long number(String key) {
     String text = text(key);
     if (!text.matches("[0-9]{1,9}")) {
-      throw wrong(key, "'" + text + "' is not an integer");
+      throw invalid(key, "'" + text + "' is not an integer");
     }
     return Long.parseLong(text);
   }
@@ -107,11 +109,11 @@ record StudentClusterConfig(Path file, Map<?, ?> members, Optional<String> id) {
     return (Located) Objects.requireNonNull(members.get(key));
   }
 
-  private IllegalArgumentException wrong(String key, String why) {
-    return new IllegalArgumentException(at(key) + ": " + why);
+  private IllegalArgumentException invalid(String key, String why) {
+    return new IllegalArgumentException(location(key) + ": " + why);
   }
 
-  private String at(String key) {
-    return ConfigFile.at(file, key, located(key));
+  private String location(String key) {
+    return ConfigFile.location(file, key, located(key));
   }
 }

@@ -9,8 +9,8 @@ import minos.raft.RaftTimeouts;
  * The command line of a server for the course CS3700: options of Minos, then {@code --cs3700}, then
  * the arguments of the course's simulator.
  *
- * @param port of the simulated network, on the loopback interface
- * @param others ids of the other replicas
+ * @param port the port of the simulated network, on the loopback interface
+ * @param others the ids of the other replicas
  */
 public record CourseOptions(
     int port, String id, List<String> others, InMemoryServerOptions server) {
@@ -23,28 +23,33 @@ public record CourseOptions(
    * The default options, which tolerate lost heartbeats; more frequent heartbeats would cost
    * points.
    */
-  private static final InMemoryServerOptions USUAL =
+  private static final InMemoryServerOptions DEFAULTS =
       new InMemoryServerOptions(Optional.empty(), RaftTimeouts.ofMillis(450, 150));
 
   /**
-   * @throws IllegalArgumentException with one line for the user
+   * Parses the command line.
+   *
+   * @throws IllegalArgumentException with a one-line message for the user
    */
   public static CourseOptions parse(List<String> arguments) {
     int at = arguments.indexOf(FLAG);
-    List<String> given = arguments.subList(at + 1, arguments.size());
-    if (given.size() < 2) {
+    List<String> simulatorArguments = arguments.subList(at + 1, arguments.size());
+    if (simulatorArguments.size() < 2) {
       throw new IllegalArgumentException(
           FLAG
               + " needs a port, an id and the ids of the other replicas: "
               + FLAG
               + " 8000 0000 0001 0002");
     }
-    InMemoryServerOptions server = USUAL.but(arguments.subList(0, at), FLAG);
-    long port = InMemoryServerOptions.number(given.getFirst());
+    InMemoryServerOptions server = DEFAULTS.withOverrides(arguments.subList(0, at), FLAG);
+    long port = InMemoryServerOptions.number(simulatorArguments.getFirst());
     if (port > PORT_MAX) {
       throw new IllegalArgumentException(FLAG + " " + port + ": not a port number");
     }
     return new CourseOptions(
-        (int) port, given.get(1), List.copyOf(given.subList(2, given.size())), server);
+        (int) port,
+        simulatorArguments.get(1),
+        List.copyOf(simulatorArguments.subList(2, simulatorArguments.size())),
+        server);
   }
 }

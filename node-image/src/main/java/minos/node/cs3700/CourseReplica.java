@@ -18,12 +18,13 @@ import minos.raft.Role;
 import minos.wire.MessageCodec;
 
 /**
- * A replica for the course CS3700 as a pure state machine: receives and returns JSON texts, without
- * socket and clock. All state is in memory, as the course allows, so a replica must not restart.
+ * A replica for the course CS3700 as a pure state machine: receives and returns JSON strings,
+ * without a socket or clock. All state is in memory, as the course allows, so a replica must not
+ * restart.
  *
- * <p>A request waits until there is a leader. The leader that accepted a put answers when it is
- * committed, or redirects the client if it is deposed before. No other leader answers: the course
- * counts a second answer as a duplicate, and one after a redirect as an error.
+ * <p>A request waits until there is a leader. The leader that accepted a put answers once the put
+ * is committed, or redirects the client if it is deposed first. No other leader answers: the course
+ * counts a second answer as a duplicate, and an answer after a redirect as an error.
  */
 final class CourseReplica implements InMemoryServer.Callbacks {
   static final String NOBODY = "FFFF";
@@ -36,13 +37,15 @@ final class CourseReplica implements InMemoryServer.Callbacks {
   private final RaftRules rules;
   private final Consumer<String> wire;
   private final Map<String, String> values = new HashMap<>();
-  private final Map<Long, Asked> asked = new HashMap<>();
-  private long requests;
+  private final Map<Long, WaitingRequest> waitingRequests = new HashMap<>();
+  private long lastRequestNumber;
 
   /** A request that waits for the core. */
-  private record Asked(String client, String mid, String key) {}
+  private record WaitingRequest(String client, String mid, String key) {}
 
   /**
+   * Creates a replica.
+   *
    * @param wire sends a message; must not call this replica
    */
   CourseReplica(RaftConfig config, RaftRules rules, long nowNanos, Consumer<String> wire) {
@@ -53,7 +56,7 @@ final class CourseReplica implements InMemoryServer.Callbacks {
   }
 
   /** Sends the message that registers this replica with the network. */
-  void hello() {
+  void sendHello() {
     wire.accept(JsonFormatter.of(message(NOBODY, "hello")));
   }
 
@@ -76,28 +79,29 @@ final class CourseReplica implements InMemoryServer.Callbacks {
    */
   void receive(String text) {
     JsonFields message = JsonFields.of(text);
-    switch (message.text("type")) {
-      case "get" -> server.step(new Event.ReadRequested(remember(asked(message))));
+    switch (message.string("type")) {
+      case "get" -> server.step(new Event.ReadRequested(register(parseRequest(message))));
       case "put" -> {
-        Asked put = asked(message);
-        PutCommand command = new PutCommand(put.key(), message.text("value"));
-        server.step(new Event.Proposed(remember(put), command.encode()));
+        WaitingRequest put = parseRequest(message);
+        PutCommand command = new PutCommand(put.key(), message.string("value"));
+        server.step(new Event.Proposed(register(put), command.encode()));
       }
       case "hello" -> {}
       default ->
           server.step(
               new Event.Received(
-                  new NodeId(message.text("src")), MessageCodec.fromBase64(message.text(DATA))));
+                  new NodeId(message.string("src")),
+                  MessageCodec.fromBase64(message.string(DATA))));
     }
   }
 
-  private static Asked asked(JsonFields message) {
-    return new Asked(message.text("src"), message.text("MID"), message.text("key"));
+  private static WaitingRequest parseRequest(JsonFields message) {
+    return new WaitingRequest(message.string("src"), message.string("MID"), message.string("key"));
   }
 
-  private long remember(Asked request) {
-    asked.put(++requests, request);
-    return requests;
+  private long register(WaitingRequest request) {
+    waitingRequests.put(++lastRequestNumber, request);
+    return lastRequestNumber;
   }
 
   @Override
@@ -106,31 +110,31 @@ final class CourseReplica implements InMemoryServer.Callbacks {
       PutCommand put = PutCommand.decode(entry.payload());
       values.put(put.key(), put.value());
     }
-    request.ifPresent(accepted -> end(accepted, OK, /* withValue= */ false));
+    request.ifPresent(accepted -> respond(accepted, OK, /* withValue= */ false));
   }
 
   @Override
-  public void serve(long request) {
-    end(request, OK, /* withValue= */ true);
+  public void serveRead(long request) {
+    respond(request, OK, /* withValue= */ true);
   }
 
   @Override
   public void reject(long request) {
-    end(request, REDIRECT, /* withValue= */ false);
+    respond(request, REDIRECT, /* withValue= */ false);
   }
 
   @Override
   public void abandon(long request) {
-    end(request, rules.reportsSuccessWhenDeposed() ? OK : REDIRECT, /* withValue= */ false);
+    respond(request, rules.reportsSuccessWhenDeposed() ? OK : REDIRECT, /* withValue= */ false);
   }
 
-  private void end(long request, String type, boolean withValue) {
-    Asked given = asked.remove(request);
-    if (given != null) {
-      Map<String, Object> message = message(given.client(), type);
-      message.put("MID", given.mid());
+  private void respond(long request, String type, boolean withValue) {
+    WaitingRequest waiting = waitingRequests.remove(request);
+    if (waiting != null) {
+      Map<String, Object> message = message(waiting.client(), type);
+      message.put("MID", waiting.mid());
       if (withValue) {
-        message.put("value", values.getOrDefault(given.key(), ""));
+        message.put("value", values.getOrDefault(waiting.key(), ""));
       }
       wire.accept(JsonFormatter.of(message));
     }

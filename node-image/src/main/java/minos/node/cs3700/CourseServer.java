@@ -66,19 +66,19 @@ public final class CourseServer {
   /**
    * Runs until the process ends.
    *
-   * @param log takes a line for each invalid message
-   * @throws IOException if there is no socket
+   * @param log receives a line for each invalid message
+   * @throws IOException if the socket cannot be opened
    */
   public static void run(CourseOptions options, RaftRules rules, Consumer<String> log)
       throws IOException {
     CourseServer server = new CourseServer(options, rules, log);
-    server.replica.hello();
+    server.replica.sendHello();
     while (true) {
-      server.turn();
+      server.pollOnce();
     }
   }
 
-  private void turn() throws IOException {
+  private void pollOnce() throws IOException {
     long wait = replica.nextDeadlineNanos() - System.nanoTime();
     if (wait > 0) {
       selector.select(key -> {}, 1 + TimeUnit.NANOSECONDS.toMillis(wait));

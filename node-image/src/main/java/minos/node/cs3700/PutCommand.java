@@ -9,13 +9,13 @@ import minos.raft.Payload;
 /** A put command, as the log contains it. */
 record PutCommand(String key, String value) {
   Payload encode() {
-    return new Payload(new Encoder().text(key).text(value).toBytes());
+    return new Payload(new Encoder().string(key).string(value).toBytes());
   }
 
   static PutCommand decode(Payload payload) {
     try {
       Decoder from = new Decoder(payload.bytes());
-      return new PutCommand(from.text(), from.text());
+      return new PutCommand(from.string(), from.string());
     } catch (MalformedBytesException e) {
       throw new InvariantViolationException("a committed entry is not a put: " + e.getMessage());
     }

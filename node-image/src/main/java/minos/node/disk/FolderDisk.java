@@ -23,15 +23,15 @@ public final class FolderDisk implements Disk {
   /** Opens the folder, and creates it if necessary; it is durable when this returns. */
   public FolderDisk(Path folder) throws IOException {
     this.folder = folder.toAbsolutePath().normalize();
-    make(this.folder);
+    createDurably(this.folder);
   }
 
   /** Creates a folder and its parents, with an fsync of each parent. */
-  private static void make(Path folder) throws IOException {
+  private static void createDurably(Path folder) throws IOException {
     Path parent = folder.getParent();
     if (parent != null) {
       if (!Files.isDirectory(parent)) {
-        make(parent);
+        createDurably(parent);
       }
       Files.createDirectories(folder);
       forceFolder(parent);
@@ -90,7 +90,7 @@ public final class FolderDisk implements Disk {
 
   private static final class ChannelFile implements File {
     private final FileChannel channel;
-    private boolean broken;
+    private boolean fsyncFailed;
 
     ChannelFile(FileChannel channel) {
       this.channel = channel;
@@ -127,13 +127,13 @@ public final class FolderDisk implements Disk {
 
     @Override
     public void fsync() throws IOException {
-      if (broken) {
+      if (fsyncFailed) {
         throw new IOException(
             "an earlier fsync failed, so the state of the disk is unknown; restart the server");
       }
-      broken = true; // until the fsync succeeds: the kernel may drop the data if it fails
+      fsyncFailed = true; // until the fsync succeeds: the kernel may drop the data if it fails
       channel.force(false);
-      broken = false;
+      fsyncFailed = false;
     }
 
     @Override

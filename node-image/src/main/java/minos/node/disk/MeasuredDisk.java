@@ -10,36 +10,38 @@ import minos.disk.ForwardingDisk;
 /** A disk that measures how long its writes and fsyncs take. */
 public final class MeasuredDisk extends ForwardingDisk {
 
-  private final LongConsumer writes;
-  private final LongConsumer forces;
+  private final LongConsumer writeDurations;
+  private final LongConsumer fsyncDurations;
 
   /**
-   * @param writes takes the duration of each write
-   * @param forces takes the duration of each fsync
+   * Wraps a disk.
+   *
+   * @param writeDurations receives the duration of each write, in nanoseconds
+   * @param fsyncDurations receives the duration of each fsync, in nanoseconds
    */
-  public MeasuredDisk(Disk disk, LongConsumer writes, LongConsumer forces) {
+  public MeasuredDisk(Disk disk, LongConsumer writeDurations, LongConsumer fsyncDurations) {
     super(disk);
 
-    this.writes = writes;
-    this.forces = forces;
+    this.writeDurations = writeDurations;
+    this.fsyncDurations = fsyncDurations;
   }
 
   @Override
-  protected File filtered(String name, File file) {
+  protected File wrap(String name, File file) {
     return new ForwardingFile(file) {
 
       @Override
       public void write(long position, ByteBuffer bytes) throws IOException {
         long start = System.nanoTime();
         super.write(position, bytes);
-        writes.accept(System.nanoTime() - start);
+        writeDurations.accept(System.nanoTime() - start);
       }
 
       @Override
       public void fsync() throws IOException {
         long start = System.nanoTime();
         super.fsync();
-        forces.accept(System.nanoTime() - start);
+        fsyncDurations.accept(System.nanoTime() - start);
       }
     };
   }

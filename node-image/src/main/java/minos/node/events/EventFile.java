@@ -27,7 +27,7 @@ public final class EventFile implements Consumer<NodeEvent>, AutoCloseable {
   private final BufferedWriter file;
   private final Consumer<String> log;
   private final BlockingQueue<String> waiting = new ArrayBlockingQueue<>(WAITING_MAX);
-  private final AtomicLong leftOut = new AtomicLong();
+  private final AtomicLong droppedLines = new AtomicLong();
   private final Thread thread;
   private volatile boolean closed;
 
@@ -55,7 +55,7 @@ public final class EventFile implements Consumer<NodeEvent>, AutoCloseable {
   public void accept(NodeEvent event) {
     String line = event.toJson(System.currentTimeMillis(), System.nanoTime(), node);
     if (!waiting.offer(line)) {
-      leftOut.incrementAndGet();
+      droppedLines.incrementAndGet();
     }
   }
 
@@ -75,9 +75,9 @@ public final class EventFile implements Consumer<NodeEvent>, AutoCloseable {
     List<String> lines = new ArrayList<>();
     try (file) {
       while (!closed || !waiting.isEmpty()) {
-        next(lines);
+        awaitLines(lines);
         for (String line : lines) {
-          file.write(marked(line));
+          file.write(withDroppedCount(line));
           file.write('\n');
         }
         file.flush();
@@ -88,7 +88,7 @@ public final class EventFile implements Consumer<NodeEvent>, AutoCloseable {
     }
   }
 
-  private void next(List<String> lines) {
+  private void awaitLines(List<String> lines) {
     try {
       String first = closed ? waiting.poll() : waiting.poll(1, TimeUnit.HOURS);
       if (first != null) {
@@ -100,8 +100,8 @@ public final class EventFile implements Consumer<NodeEvent>, AutoCloseable {
     }
   }
 
-  private String marked(String line) {
-    long count = leftOut.getAndSet(0);
+  private String withDroppedCount(String line) {
+    long count = droppedLines.getAndSet(0);
     return count == 0 ? line : line.substring(0, line.length() - 1) + ",\"leftOut\":" + count + "}";
   }
 }

@@ -10,10 +10,9 @@ import minos.raft.NodeId;
 /**
  * An event of a server.
  *
- * @param kind of event
- * @param term current term of the server
- * @param index of the log entry that the event is about, or of the last applied one
- * @param details further fields that depend on the kind
+ * @param term the server's current term
+ * @param index the index of the log entry that the event is about, or of the last applied entry
+ * @param details extra fields that depend on the kind
  */
 public record NodeEvent(Kind kind, long term, long index, Map<String, Object> details) {
   /** Kinds of events; the log uses these names in lower case with dashes. */
@@ -39,7 +38,7 @@ public record NodeEvent(Kind kind, long term, long index, Map<String, Object> de
     DISK_FREE;
 
     /** The name of the event in the log. */
-    public String word() {
+    public String label() {
       return name().toLowerCase(Locale.ROOT).replace('_', '-');
     }
   }
@@ -47,15 +46,15 @@ public record NodeEvent(Kind kind, long term, long index, Map<String, Object> de
   /**
    * Formats the event as a line of the event log, without a line break.
    *
-   * @param wallMillis since 1970
-   * @param monotonicNanos of the server's monotonic clock, whose origin is arbitrary
+   * @param wallMillis milliseconds since 1970
+   * @param monotonicNanos the time on the server's monotonic clock, whose origin is arbitrary
    */
   public String toJson(long wallMillis, long monotonicNanos, NodeId node) {
     Map<String, Object> line = new LinkedHashMap<>();
     line.put("time", wallMillis);
     line.put("nanos", monotonicNanos);
     line.put("node", node);
-    line.put("event", kind.word());
+    line.put("event", kind.label());
     line.put("term", term);
     line.put("index", index);
     line.putAll(new TreeMap<>(details));

@@ -26,10 +26,10 @@ import java.util.stream.Stream;
  *     newer one than the base image has
  */
 public record HostJavaRuntime(Path home, boolean withLibraries) implements ImageJavaRuntime {
-  private static final Pattern VERSION = Pattern.compile("GLIBC_2\\.(\\d{1,3})");
+  private static final Pattern GLIBC_VERSION = Pattern.compile("GLIBC_2\\.(\\d{1,3})");
 
   /** Libraries of glibc, which must all be of the same version. */
-  private static final Pattern GLIBC =
+  private static final Pattern GLIBC_LIBRARY =
       Pattern.compile(
           "ld-linux.*|lib(c|m|dl|pthread|rt|resolv|util|anl|mvec|thread_db|BrokenLocale"
               + "|c_malloc_debug|nss_(files|dns|compat|hesiod))\\.so\\.\\d");
@@ -37,8 +37,8 @@ public record HostJavaRuntime(Path home, boolean withLibraries) implements Image
   /** A library in the output of ldd. */
   private static final Pattern LIBRARY = Pattern.compile("(/\\S+) \\(0x");
 
-  /** The names that Docker and uname use for each processor, by Java's name for it. */
-  private static final Map<String, Set<String>> PROCESSORS =
+  /** The names that Docker and uname use for each CPU architecture, by Java's name for it. */
+  private static final Map<String, Set<String>> ARCHITECTURE_NAMES =
       Map.of("amd64", Set.of("amd64", "x86_64"), "aarch64", Set.of("arm64", "aarch64"));
 
   /** Large parts of a JDK that a server does not need. */
@@ -48,42 +48,46 @@ public record HostJavaRuntime(Path home, boolean withLibraries) implements Image
   /**
    * The properties of a base image that decide whether a Java runtime can run in it.
    *
-   * @param processor as named by uname or Docker
+   * @param architecture as named by uname or Docker
    * @param glibc minor version of its C library: 36 for 2.36
    */
-  public record Base(String processor, int glibc) {
+  public record BaseImage(String architecture, int glibc) {
     /** A shell script that prints the properties of a base image. */
-    public static final String QUESTION = "uname -m; getconf GNU_LIBC_VERSION\n";
+    public static final String PROBE_SCRIPT = "uname -m; getconf GNU_LIBC_VERSION\n";
 
     /** Parses the output of the script. */
-    public static Optional<Base> read(String answer) {
-      Matcher said = Pattern.compile("(\\w+)\\s+glibc 2\\.(\\d{1,3})").matcher(answer);
-      return said.find()
-          ? Optional.of(new Base(said.group(1), Integer.parseInt(said.group(2))))
+    public static Optional<BaseImage> read(String output) {
+      Matcher matcher = Pattern.compile("(\\w+)\\s+glibc 2\\.(\\d{1,3})").matcher(output);
+      return matcher.find()
+          ? Optional.of(new BaseImage(matcher.group(1), Integer.parseInt(matcher.group(2))))
           : Optional.empty();
     }
   }
 
   /** Checks that the Java runtime of this process can run in a base image, and returns it. */
-  public static HostJavaRuntime on(Base base) throws IOException {
+  public static HostJavaRuntime forBaseImage(BaseImage base) throws IOException {
     Path home = Path.of(System.getProperty("java.home"));
     String system = System.getProperty("os.name");
-    String processor = System.getProperty("os.arch");
-    return on(base, home, system, processor);
+    String architecture = System.getProperty("os.arch");
+    return forBaseImage(base, home, system, architecture);
   }
 
   /**
+   * Checks that the given Java runtime can run in a base image, and returns it.
+   *
    * @throws IOException with the reason if it cannot run there
    */
-  static HostJavaRuntime on(Base base, Path home, String system, String processor)
+  static HostJavaRuntime forBaseImage(BaseImage base, Path home, String system, String architecture)
       throws IOException {
     if (!system.equals("Linux")) {
       throw new IOException("the Java runtime in %s is for %s".formatted(home, system));
     }
-    if (!PROCESSORS.getOrDefault(processor, Set.of(processor)).contains(base.processor())) {
+    if (!ARCHITECTURE_NAMES
+        .getOrDefault(architecture, Set.of(architecture))
+        .contains(base.architecture())) {
       throw new IOException(
           "the Java runtime in %s is for %s, but Docker runs on %s"
-              .formatted(home, processor, base.processor()));
+              .formatted(home, architecture, base.architecture()));
     }
     int needed = glibcNeededBy(home);
     if (needed == 0) {
@@ -100,7 +104,8 @@ public record HostJavaRuntime(Path home, boolean withLibraries) implements Image
     int newest = 0;
     for (Path binary : binaries(home)) {
       Matcher version =
-          VERSION.matcher(new String(Files.readAllBytes(binary), StandardCharsets.ISO_8859_1));
+          GLIBC_VERSION.matcher(
+              new String(Files.readAllBytes(binary), StandardCharsets.ISO_8859_1));
       while (version.find()) {
         newest = Math.max(newest, Integer.parseInt(version.group(1)));
       }
@@ -125,7 +130,7 @@ public record HostJavaRuntime(Path home, boolean withLibraries) implements Image
 
   @Override
   public void write(Path root) throws IOException {
-    Path runtime = root.resolve(PLACE);
+    Path runtime = root.resolve(INSTALL_PATH);
     try {
       Jlink.link(home, runtime);
     } catch (IOException e) {
@@ -180,16 +185,16 @@ public record HostJavaRuntime(Path home, boolean withLibraries) implements Image
     }
     for (Path library : Set.copyOf(libraries)) {
       if (library.endsWith("libc.so.6")) {
-        try (Stream<Path> beside = Files.list(library.getParent())) {
-          beside
-              .filter(file -> GLIBC.matcher(file.getFileName().toString()).matches())
+        try (Stream<Path> siblings = Files.list(library.getParent())) {
+          siblings
+              .filter(file -> GLIBC_LIBRARY.matcher(file.getFileName().toString()).matches())
               .forEach(libraries::add);
         }
       }
     }
-    String processor = System.getProperty("os.arch").equals("amd64") ? "x86_64" : "aarch64";
+    String architecture = System.getProperty("os.arch").equals("amd64") ? "x86_64" : "aarch64";
     Path folder =
-        Files.createDirectories(root.resolve("usr/lib").resolve(processor + "-linux-gnu"));
+        Files.createDirectories(root.resolve("usr/lib").resolve(architecture + "-linux-gnu"));
     for (Path library : libraries) {
       if (!library.startsWith(runtime)) {
         Files.copy(

@@ -41,7 +41,7 @@ public final class ImageBuildContext {
   public static void write(Path folder, ImageJavaRuntime runtime) throws IOException {
     Files.createDirectories(folder);
     String dockerfile = new String(dockerfile(), StandardCharsets.UTF_8);
-    Files.writeString(folder.resolve("Dockerfile"), runtime.in(dockerfile));
+    Files.writeString(folder.resolve("Dockerfile"), runtime.adaptDockerfile(dockerfile));
     Optional<byte[]> packed = packedJar();
     if (packed.isPresent()) {
       Files.write(folder.resolve(JAR), packed.get());
@@ -85,7 +85,10 @@ public final class ImageBuildContext {
     }
   }
 
-  /** The server's jar: a file inside the jar with all of Minos, or the jar that this code is in. */
+  /**
+   * Returns the server's jar: the copy embedded in the full Minos jar, or else the jar that
+   * contains this class.
+   */
   private static Optional<byte[]> packedJar() throws IOException {
     try (InputStream in = ImageBuildContext.class.getResourceAsStream("/minos/node/" + JAR)) {
       if (in != null) {

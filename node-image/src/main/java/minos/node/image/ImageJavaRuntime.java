@@ -5,13 +5,13 @@ import java.nio.file.Path;
 
 /** A Java runtime for the node's container image, from this machine or from another image. */
 public interface ImageJavaRuntime {
-  /** The Java modules that a server needs, and that of {@code jcmd} for debugging. */
+  /** The Java modules that a server needs, plus the module of {@code jcmd} for debugging. */
   String MODULES =
       "java.base,java.logging,java.management,jdk.management,jdk.unsupported,java.naming,"
           + "jdk.httpserver,jdk.jcmd";
 
   /** The folder of the runtime in the image, relative to its root. */
-  String PLACE = "opt/java";
+  String INSTALL_PATH = "opt/java";
 
   /** Describes the runtime for the user, for example {@code the JDK in /usr/lib/jvm/java-21}. */
   String name();
@@ -25,7 +25,7 @@ public interface ImageJavaRuntime {
   void write(Path root) throws IOException;
 
   /** Returns the Dockerfile with the additional lines that this runtime needs. */
-  default String in(String dockerfile) {
+  default String adaptDockerfile(String dockerfile) {
     return dockerfile;
   }
 
@@ -47,8 +47,8 @@ public interface ImageJavaRuntime {
     public void write(Path root) {}
 
     @Override
-    public String in(String dockerfile) {
-      String linking = String.join(" ", Jlink.options("/runtime/" + PLACE));
+    public String adaptDockerfile(String dockerfile) {
+      String linking = String.join(" ", Jlink.options("/runtime/" + INSTALL_PATH));
       String stage =
           "FROM %s AS jdk\nRUN \"$JAVA_HOME/bin/jlink\" %s\n\n".formatted(image, linking);
       if (!dockerfile.contains(BASE) || !dockerfile.contains(COPY)) {

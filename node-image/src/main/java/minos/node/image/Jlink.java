@@ -23,16 +23,18 @@ final class Jlink {
   }
 
   /**
-   * @param output must not exist yet
+   * Runs jlink to create a runtime.
+   *
+   * @param output the target folder, which must not exist yet
    * @throws IOException with the output of jlink
    */
   static void link(Path jdk, Path output) throws IOException {
-    List<String> words = new ArrayList<>(List.of(jdk.resolve("bin/jlink").toString()));
-    words.addAll(options(output.toString()));
+    List<String> command = new ArrayList<>(List.of(jdk.resolve("bin/jlink").toString()));
+    command.addAll(options(output.toString()));
     Files.createDirectories(output.toAbsolutePath().getParent());
-    String said = run(words);
+    String processOutput = run(command);
     if (!Files.isExecutable(output.resolve("bin/java"))) {
-      throw new IOException("jlink failed: " + said);
+      throw new IOException("jlink failed: " + processOutput);
     }
   }
 
@@ -41,20 +43,22 @@ final class Jlink {
    *
    * @throws IOException with the output if it failed
    */
-  static String run(List<String> words) throws IOException {
-    Process process = new ProcessBuilder(words).redirectErrorStream(true).start();
+  static String run(List<String> command) throws IOException {
+    Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
     process.getOutputStream().close();
-    String said = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+    String processOutput =
+        new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
     try {
       int exit = process.waitFor();
       if (exit != 0) {
-        throw new IOException("%s failed (%d): %s".formatted(words.getFirst(), exit, said.strip()));
+        throw new IOException(
+            "%s failed (%d): %s".formatted(command.getFirst(), exit, processOutput.strip()));
       }
-      return said;
+      return processOutput;
     } catch (InterruptedException e) {
       process.destroyForcibly();
       Thread.currentThread().interrupt();
-      throw new IOException("interrupted while running " + words.getFirst(), e);
+      throw new IOException("interrupted while running " + command.getFirst(), e);
     }
   }
 }

@@ -7,20 +7,22 @@ import java.util.Optional;
 /** Reads the fields of a JSON object from an untrusted source. */
 public record JsonFields(Map<?, ?> members) {
   /**
-   * @throws IllegalArgumentException with one line if the text is no JSON object
+   * Parses a JSON object.
+   *
+   * @throws IllegalArgumentException with a one-line message if the string is not a JSON object
    */
   public static JsonFields of(String text) {
-    return in(JsonReader.read("message", text).value(), text);
+    return requireObject(JsonReader.read("message", text).value(), text);
   }
 
-  private static JsonFields in(Object value, String where) {
+  private static JsonFields requireObject(Object value, String where) {
     if (value instanceof Map<?, ?> members) {
       return new JsonFields(members);
     }
     throw new IllegalArgumentException("not a JSON object: " + where);
   }
 
-  /** Returns a text, number or boolean as text; empty if there is no such field. */
+  /** Returns a string, number or boolean field as a string; empty if there is no such field. */
   public Optional<String> find(String name) {
     return located(name).map(located -> located.value().toString());
   }
@@ -30,7 +32,7 @@ public record JsonFields(Map<?, ?> members) {
    *
    * @throws IllegalArgumentException with one line if it is missing
    */
-  public String text(String name) {
+  public String string(String name) {
     return find(name).orElseThrow(() -> missing(name));
   }
 
@@ -41,11 +43,11 @@ public record JsonFields(Map<?, ?> members) {
 
   /** Returns a nested object. */
   public JsonFields object(String name) {
-    return in(located(name).orElseThrow(() -> missing(name)).value(), toString());
+    return requireObject(located(name).orElseThrow(() -> missing(name)).value(), toString());
   }
 
-  /** Returns a list of texts. */
-  public List<String> texts(String name) {
+  /** Returns a list of strings. */
+  public List<String> strings(String name) {
     if (located(name).orElseThrow(() -> missing(name)).value() instanceof List<?> list) {
       return list.stream()
           .map(element -> ((JsonReader.Located) element).value().toString())

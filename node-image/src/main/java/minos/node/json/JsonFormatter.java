@@ -10,14 +10,14 @@ public final class JsonFormatter {
   private JsonFormatter() {}
 
   /**
-   * Formats maps, lists, texts, numbers, booleans and optionals (null if empty), and values of
+   * Formats maps, lists, strings, numbers, booleans and optionals (null if empty), and values of
    * {@link JsonReader}.
    */
   public static String of(Object value) {
     return switch (value) {
       case Map<?, ?> map ->
           map.entrySet().stream()
-              .map(entry -> text(entry.getKey().toString()) + ":" + of(entry.getValue()))
+              .map(entry -> quote(entry.getKey().toString()) + ":" + of(entry.getValue()))
               .collect(Collectors.joining(",", "{", "}"));
       case List<?> list ->
           list.stream().map(JsonFormatter::of).collect(Collectors.joining(",", "[", "]"));
@@ -26,12 +26,12 @@ public final class JsonFormatter {
       case Boolean flag -> flag.toString();
       case JsonReader.Located located -> of(located.value());
       case JsonReader.Literal literal -> literal.text();
-      default -> text(value.toString());
+      default -> quote(value.toString());
     };
   }
 
-  /** Formats a text in quotation marks, with escapes. */
-  public static String text(String value) {
+  /** Quotes and escapes a string. */
+  public static String quote(String value) {
     StringBuilder json = new StringBuilder("\"");
     for (int i = 0; i < value.length(); i++) {
       char c = value.charAt(i);

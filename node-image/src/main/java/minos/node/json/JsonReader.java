@@ -26,7 +26,9 @@ public final class JsonReader {
   }
 
   /**
-   * @param name of the text, for error messages
+   * Parses one JSON value.
+   *
+   * @param name the name of the input, for error messages
    * @return a map, list, string, {@link Literal} for a number, or boolean; members of maps and
    *     lists are {@link Located}
    * @throws IllegalArgumentException with one line: {@code name:line:column: what was expected}
@@ -67,7 +69,7 @@ public final class JsonReader {
 
   private Map<String, Located> object(int depth) {
     Map<String, Located> members = new LinkedHashMap<>();
-    for (boolean more = hasFirstElement('}'); more; more = hasNextElement('}')) {
+    for (boolean more = advanceToFirstElement('}'); more; more = advanceToNextElement('}')) {
       skipWhitespace();
       int start = position;
       String key = string();
@@ -85,21 +87,24 @@ public final class JsonReader {
 
   private List<Located> array(int depth) {
     List<Located> elements = new ArrayList<>();
-    for (boolean more = hasFirstElement(']'); more; more = hasNextElement(']')) {
+    for (boolean more = advanceToFirstElement(']'); more; more = advanceToNextElement(']')) {
       elements.add(value(depth + 1));
     }
     return elements;
   }
 
-  /** Consumes the opening bracket, and the end character if no element is before it. */
-  private boolean hasFirstElement(char end) {
+  /**
+   * Consumes the opening bracket, and also the closing bracket if there are no elements. Returns
+   * whether an element follows.
+   */
+  private boolean advanceToFirstElement(char end) {
     position++;
     skipWhitespace();
-    return peek() != end || hasNextElement(end);
+    return peek() != end || advanceToNextElement(end);
   }
 
   /** Consumes a comma or the end character, and returns whether it was a comma. */
-  private boolean hasNextElement(char end) {
+  private boolean advanceToNextElement(char end) {
     skipWhitespace();
     char next = peek();
     if (next != ',' && next != end) {

@@ -14,38 +14,38 @@ final class MaelstromKvState {
   private final Map<String, String> values = new HashMap<>();
 
   /** Executes a request. */
-  MaelstromReply answer(JsonFields request) {
-    return switch (request.text("type")) {
+  MaelstromReply execute(JsonFields request) {
+    return switch (request.string("type")) {
       case "read" -> read(request.json("key"));
       case "write" -> {
         values.put(request.json("key"), request.json("value"));
         yield MaelstromReply.ok("write");
       }
-      case "cas" -> swap(request.json("key"), request);
+      case "cas" -> compareAndSet(request.json("key"), request);
       default ->
-          MaelstromReply.error(NOT_SUPPORTED, "unknown type of request: " + request.text("type"));
+          MaelstromReply.error(NOT_SUPPORTED, "unknown type of request: " + request.string("type"));
     };
   }
 
   private MaelstromReply read(String key) {
-    String held = values.get(key);
-    return held == null ? noSuch(key) : MaelstromReply.read(held);
+    String current = values.get(key);
+    return current == null ? noSuchKey(key) : MaelstromReply.read(current);
   }
 
-  private MaelstromReply swap(String key, JsonFields request) {
-    String held = values.get(key);
-    if (held == null && !request.find("create_if_not_exists").equals(Optional.of("true"))) {
-      return noSuch(key);
+  private MaelstromReply compareAndSet(String key, JsonFields request) {
+    String current = values.get(key);
+    if (current == null && !request.find("create_if_not_exists").equals(Optional.of("true"))) {
+      return noSuchKey(key);
     }
     String from = request.json("from");
-    if (held != null && !held.equals(from)) {
-      return MaelstromReply.error(PRECONDITION_FAILED, "expected " + from + ", found " + held);
+    if (current != null && !current.equals(from)) {
+      return MaelstromReply.error(PRECONDITION_FAILED, "expected " + from + ", found " + current);
     }
     values.put(key, request.json("to"));
     return MaelstromReply.ok("cas");
   }
 
-  private static MaelstromReply noSuch(String key) {
+  private static MaelstromReply noSuchKey(String key) {
     return MaelstromReply.error(KEY_DOES_NOT_EXIST, "key does not exist: " + key);
   }
 }

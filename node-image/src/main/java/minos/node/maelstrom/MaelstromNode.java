@@ -33,7 +33,7 @@ final class MaelstromNode implements InMemoryServer.Callbacks {
   private final NodeId self;
   private final InMemoryServer server;
   private final Consumer<String> out;
-  private final MaelstromKvState keys = new MaelstromKvState();
+  private final MaelstromKvState store = new MaelstromKvState();
 
   /** The clients that wait for an answer of this node, by the number of the request. */
   private final Map<Integer, Client> clients = new HashMap<>();
@@ -48,10 +48,10 @@ final class MaelstromNode implements InMemoryServer.Callbacks {
    * Applied requests of each node: the network may duplicate a forwarded request, which must take
    * effect once.
    */
-  private final Map<String, BitSet> done = new HashMap<>();
+  private final Map<String, BitSet> appliedByNode = new HashMap<>();
 
-  private int requests;
-  private long proposals;
+  private int nextRequestNumber;
+  private long lastProposalNumber;
 
   /** The receiver of an answer. */
   private record Client(String name, String requestId) {}
@@ -76,23 +76,23 @@ final class MaelstromNode implements InMemoryServer.Callbacks {
    * @throws IllegalArgumentException with one line if it is invalid
    */
   void receive(JsonFields message) {
-    String source = message.text("src");
+    String source = message.string("src");
     JsonFields body = message.object("body");
-    switch (body.text("type")) {
+    switch (body.string("type")) {
       case RAFT ->
           server.step(
-              new Event.Received(new NodeId(source), MessageCodec.fromBase64(body.text(DATA))));
-      case PROPOSE -> propose(new Payload(Base64.getDecoder().decode(body.text(DATA))));
+              new Event.Received(new NodeId(source), MessageCodec.fromBase64(body.string(DATA))));
+      case PROPOSE -> propose(new Payload(Base64.getDecoder().decode(body.string(DATA))));
       default -> {
-        clients.put(requests, new Client(source, body.json("msg_id")));
-        propose(new MaelstromRequest(self.name(), requests++, body.toString()).encode());
+        clients.put(nextRequestNumber, new Client(source, body.json("msg_id")));
+        propose(new MaelstromRequest(self.name(), nextRequestNumber++, body.toString()).encode());
       }
     }
   }
 
   private void propose(Payload command) {
-    proposed.put(++proposals, command);
-    server.step(new Event.Proposed(proposals, command));
+    proposed.put(++lastProposalNumber, command);
+    server.step(new Event.Proposed(lastProposalNumber, command));
   }
 
   @Override
@@ -101,19 +101,21 @@ final class MaelstromNode implements InMemoryServer.Callbacks {
     if (entry.kind() != Entry.Kind.COMMAND) {
       return;
     }
-    MaelstromRequest asked = MaelstromRequest.decode(entry.payload());
-    BitSet ofNode = done.computeIfAbsent(asked.node(), node -> new BitSet());
-    if (!ofNode.get(asked.number())) {
-      ofNode.set(asked.number());
-      answer(asked, keys.answer(JsonFields.of(asked.body())));
+    MaelstromRequest clientRequest = MaelstromRequest.decode(entry.payload());
+    BitSet appliedNumbers =
+        appliedByNode.computeIfAbsent(clientRequest.node(), node -> new BitSet());
+    if (!appliedNumbers.get(clientRequest.number())) {
+      appliedNumbers.set(clientRequest.number());
+      answer(clientRequest, store.execute(JsonFields.of(clientRequest.body())));
     }
   }
 
   /** Answers requests that this node received itself. */
-  private void answer(MaelstromRequest asked, MaelstromReply answer) {
-    Client client = asked.node().equals(self.name()) ? clients.remove(asked.number()) : null;
+  private void answer(MaelstromRequest clientRequest, MaelstromReply answer) {
+    Client client =
+        clientRequest.node().equals(self.name()) ? clients.remove(clientRequest.number()) : null;
     if (client != null) {
-      say(client.name(), answer.body(client.requestId()));
+      sendLine(client.name(), answer.body(client.requestId()));
     }
   }
 
@@ -128,14 +130,15 @@ final class MaelstromNode implements InMemoryServer.Callbacks {
     if (command == null) {
       return;
     }
-    MaelstromRequest asked = MaelstromRequest.decode(command);
-    if (!asked.node().equals(self.name())) {
+    MaelstromRequest clientRequest = MaelstromRequest.decode(command);
+    if (!clientRequest.node().equals(self.name())) {
       return;
     }
     if (leader.isPresent() && !leader.get().equals(self)) {
-      say(leader.get().name(), body(PROPOSE, Base64.getEncoder().encodeToString(command.bytes())));
+      sendLine(
+          leader.get().name(), body(PROPOSE, Base64.getEncoder().encodeToString(command.bytes())));
     } else {
-      answer(asked, MaelstromReply.error(TEMPORARILY_UNAVAILABLE, "there is no leader"));
+      answer(clientRequest, MaelstromReply.error(TEMPORARILY_UNAVAILABLE, "there is no leader"));
     }
   }
 
@@ -146,26 +149,26 @@ final class MaelstromNode implements InMemoryServer.Callbacks {
   }
 
   @Override
-  public void serve(long request) {
+  public void serveRead(long request) {
     throw new IllegalStateException("unexpected read: reads must go through the log");
   }
 
   @Override
   public void send(NodeId to, Message message) {
-    say(to.name(), body(RAFT, MessageCodec.toBase64(message)));
+    sendLine(to.name(), body(RAFT, MessageCodec.toBase64(message)));
   }
 
   private static String body(String type, String data) {
     return JsonFormatter.of(Map.of("type", type, DATA, data));
   }
 
-  private void say(String target, String body) {
+  private void sendLine(String target, String body) {
     out.accept(line(self.name(), target, body));
   }
 
   /** Formats a message. */
   static String line(String source, String target, String body) {
     return "{\"src\":%s,\"dest\":%s,\"body\":%s}"
-        .formatted(JsonFormatter.text(source), JsonFormatter.text(target), body);
+        .formatted(JsonFormatter.quote(source), JsonFormatter.quote(target), body);
   }
 }

@@ -24,15 +24,17 @@ public final class MaelstromProcess {
   /** The flag that starts the server as a program for Maelstrom. */
   public static final String FLAG = "--maelstrom";
 
-  private static final InMemoryServerOptions USUAL =
-      new InMemoryServerOptions(Optional.empty(), RaftTimeouts.USUAL);
+  private static final InMemoryServerOptions DEFAULTS =
+      new InMemoryServerOptions(Optional.empty(), RaftTimeouts.DEFAULT);
 
   private static final int BATCH_BYTES = 64 << 10;
 
   private MaelstromProcess() {}
 
   /**
-   * @throws IllegalArgumentException with one line for the user
+   * Parses the command line.
+   *
+   * @throws IllegalArgumentException with a one-line message for the user
    */
   public static InMemoryServerOptions parse(List<String> arguments) {
     int at = arguments.indexOf(FLAG);
@@ -40,7 +42,7 @@ public final class MaelstromProcess {
       throw new IllegalArgumentException(
           FLAG + " must come last: " + arguments.get(at + 1) + " belongs before it");
     }
-    return USUAL.but(arguments.subList(0, at), FLAG);
+    return DEFAULTS.withOverrides(arguments.subList(0, at), FLAG);
   }
 
   /**
@@ -60,7 +62,7 @@ public final class MaelstromProcess {
     Thread.ofPlatform().daemon().name("input").start(() -> read(in, lines, log));
     Optional<String> first = lines.take();
     if (first.isPresent()) {
-      serve(begin(JsonFields.of(first.get()), options, rules, out), lines, log);
+      serve(handleInit(JsonFields.of(first.get()), options, rules, out), lines, log);
     }
   }
 
@@ -78,16 +80,16 @@ public final class MaelstromProcess {
   }
 
   /** Handles Maelstrom's first message, which names this node and the others. */
-  private static MaelstromNode begin(
+  private static MaelstromNode handleInit(
       JsonFields message, InMemoryServerOptions options, RaftRules rules, PrintStream out) {
     JsonFields init = message.object("body");
-    NodeId self = new NodeId(init.text("node_id"));
-    List<NodeId> servers = init.texts("node_ids").stream().map(NodeId::new).toList();
+    NodeId self = new NodeId(init.string("node_id"));
+    List<NodeId> servers = init.strings("node_ids").stream().map(NodeId::new).toList();
     long now = System.nanoTime();
     RaftConfig config = options.config(self, servers, BATCH_BYTES, now);
     MaelstromNode node = new MaelstromNode(config, rules, now, out::println);
     String body = MaelstromReply.ok("init").body(init.json("msg_id"));
-    out.println(MaelstromNode.line(self.name(), message.text("src"), body));
+    out.println(MaelstromNode.line(self.name(), message.string("src"), body));
     return node;
   }
 

@@ -5,7 +5,7 @@ import minos.node.json.JsonFormatter;
 /**
  * A node's answer to a client.
  *
- * @param fields those besides the type and the id, as JSON, each after a comma
+ * @param fields the JSON fields other than the type and the id, each preceded by a comma
  */
 record MaelstromReply(String type, String fields) {
   static MaelstromReply ok(String type) {
@@ -13,18 +13,22 @@ record MaelstromReply(String type, String fields) {
   }
 
   /**
-   * @param value as JSON
+   * Creates the reply to a successful read.
+   *
+   * @param value the value as JSON
    */
   static MaelstromReply read(String value) {
     return new MaelstromReply("read_ok", ",\"value\":" + value);
   }
 
   /**
-   * @param code error code of Maelstrom's protocol
+   * Creates an error reply.
+   *
+   * @param code an error code of Maelstrom's protocol
    */
   static MaelstromReply error(int code, String text) {
     return new MaelstromReply(
-        "error", ",\"code\":" + code + ",\"text\":" + JsonFormatter.text(text));
+        "error", ",\"code\":" + code + ",\"text\":" + JsonFormatter.quote(text));
   }
 
   /** The body of the message as JSON. */

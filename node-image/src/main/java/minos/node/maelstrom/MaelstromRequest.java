@@ -9,18 +9,18 @@ import minos.raft.Payload;
 /**
  * A client request in the log, with the name of the node that must answer it.
  *
- * @param number of the request at that node, from 0
- * @param body as the client wrote it
+ * @param number the number of the request at that node, from 0
+ * @param body the body as the client sent it
  */
 record MaelstromRequest(String node, int number, String body) {
   Payload encode() {
-    return new Payload(new Encoder().text(node).varint(number).text(body).toBytes());
+    return new Payload(new Encoder().string(node).varint(number).string(body).toBytes());
   }
 
   static MaelstromRequest decode(Payload payload) {
     try {
       Decoder from = new Decoder(payload.bytes());
-      return new MaelstromRequest(from.text(), (int) from.varint(), from.text());
+      return new MaelstromRequest(from.string(), (int) from.varint(), from.string());
     } catch (MalformedBytesException e) {
       throw new InvariantViolationException(
           "a committed entry is not a request: " + e.getMessage());

@@ -28,19 +28,22 @@ public final class InMemoryServer {
   private long applied;
 
   /**
-   * Carries out the server's effects, in order. It may pass new events to the server, which wait.
+   * Carries out the server's effects, in order. A callback may pass new events to the server, which
+   * queues them.
    */
   public interface Callbacks {
     void send(NodeId to, Message message);
 
     /**
-     * @param request that proposed the entry at this server; empty if another server or an earlier
-     *     leader accepted it
+     * Applies a committed entry.
+     *
+     * @param request the request that proposed the entry at this server; empty if another server or
+     *     an earlier leader accepted it
      */
     void apply(Entry entry, OptionalLong request);
 
     /** Answers a read, after all entries that it must see were applied. */
-    void serve(long request);
+    void serveRead(long request);
 
     /** Rejects a request that had no effect, because this server does not lead. */
     void reject(long request);
@@ -93,18 +96,18 @@ public final class InMemoryServer {
       case Effect.NoSpace noSpace -> callbacks.reject(noSpace.request());
       case Effect.Transition change -> {}
       case Effect.MembershipChanged change -> {}
-      case Effect.Confirm confirm -> throw never(confirm);
-      case Effect.Decline decline -> throw never(decline);
-      case Effect.TakeSnapshot take -> throw never(take);
-      case Effect.LoadSnapshot load -> throw never(load);
-      case Effect.SendChunk chunk -> throw never(chunk);
-      case Effect.StoreChunk chunk -> throw never(chunk);
-      case Effect.Compact compact -> throw never(compact);
-      case Effect.ResetLog reset -> throw never(reset);
+      case Effect.Confirm confirm -> throw unsupported(confirm);
+      case Effect.Decline decline -> throw unsupported(decline);
+      case Effect.TakeSnapshot take -> throw unsupported(take);
+      case Effect.LoadSnapshot load -> throw unsupported(load);
+      case Effect.SendChunk chunk -> throw unsupported(chunk);
+      case Effect.StoreChunk chunk -> throw unsupported(chunk);
+      case Effect.Compact compact -> throw unsupported(compact);
+      case Effect.ResetLog reset -> throw unsupported(reset);
     }
   }
 
-  private static IllegalStateException never(Effect effect) {
+  private static IllegalStateException unsupported(Effect effect) {
     return new IllegalStateException(
         "an in-memory server supports no snapshots, membership changes or leadership transfers: "
             + effect);
@@ -113,6 +116,6 @@ public final class InMemoryServer {
   private void serveReads() {
     List<Effect.ServeRead> due = reads.stream().filter(read -> read.atIndex() <= applied).toList();
     reads.removeAll(due);
-    due.forEach(read -> callbacks.serve(read.request()));
+    due.forEach(read -> callbacks.serveRead(read.request()));
   }
 }

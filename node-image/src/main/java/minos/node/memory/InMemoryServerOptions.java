@@ -16,7 +16,8 @@ import minos.raft.RaftTimeouts;
  */
 public record InMemoryServerOptions(Optional<String> flaw, RaftTimeouts timeouts) {
 
-  private static final CompactionSettings NEVER = new CompactionSettings(Long.MAX_VALUE, 0, 1);
+  private static final CompactionSettings NO_COMPACTION =
+      new CompactionSettings(Long.MAX_VALUE, 0, 1);
 
   public InMemoryServerOptions {
     if (timeouts.heartbeat().compareTo(timeouts.electionMin()) >= 0) {
@@ -25,38 +26,40 @@ public record InMemoryServerOptions(Optional<String> flaw, RaftTimeouts timeouts
   }
 
   /**
-   * Replaces these defaults by the options of the user.
+   * Overrides these defaults with the user's options.
    *
-   * @param word the flag behind them, for error messages
-   * @throws IllegalArgumentException with one line for the user
+   * @param modeFlag the flag that follows the options, such as {@code --maelstrom}, for error
+   *     messages
+   * @throws IllegalArgumentException with a one-line message for the user
    */
-  public InMemoryServerOptions but(List<String> given, String word) {
-    List<String> options = new ArrayList<>(given);
-    Optional<String> otherFlaw = take(options, "--flaw");
+  public InMemoryServerOptions withOverrides(List<String> arguments, String modeFlag) {
+    List<String> options = new ArrayList<>(arguments);
+    Optional<String> otherFlaw = removeOption(options, "--flaw");
     Duration timeout =
-        take(options, "--election-timeout-ms")
+        removeOption(options, "--election-timeout-ms")
             .map(InMemoryServerOptions::millis)
             .orElse(timeouts.electionMin());
-    Duration beat =
-        take(options, "--heartbeat-ms")
+    Duration heartbeat =
+        removeOption(options, "--heartbeat-ms")
             .map(InMemoryServerOptions::millis)
             .orElse(timeouts.heartbeat());
     if (!options.isEmpty()) {
       throw new IllegalArgumentException(
           options.getFirst()
               + ": before "
-              + word
+              + modeFlag
               + " only --flaw, --election-timeout-ms and --heartbeat-ms are allowed");
     }
-    return new InMemoryServerOptions(otherFlaw.or(() -> flaw), new RaftTimeouts(timeout, beat));
+    return new InMemoryServerOptions(
+        otherFlaw.or(() -> flaw), new RaftTimeouts(timeout, heartbeat));
   }
 
   /** The settings of a server with these timeouts, which never takes a snapshot. */
   public RaftConfig config(NodeId self, List<NodeId> servers, int batchBytes, long seed) {
-    return new RaftConfig(self, servers, timeouts, batchBytes, seed).with(NEVER);
+    return new RaftConfig(self, servers, timeouts, batchBytes, seed).with(NO_COMPACTION);
   }
 
-  private static Optional<String> take(List<String> options, String name) {
+  private static Optional<String> removeOption(List<String> options, String name) {
     int at = options.indexOf(name);
     if (at < 0) {
       return Optional.empty();

@@ -17,10 +17,10 @@ final class ClientConnection implements Transport.Receiver, FrameStream.MemoryBu
    * The time after which a silent client is disconnected; clients send a ping at least every ten
    * seconds.
    */
-  private static final int SILENCE_MILLIS = 30_000;
+  private static final int IDLE_TIMEOUT_MILLIS = 30_000;
 
   /** Marks a closed connection, whose memory is no longer counted. */
-  private static final long GONE = -1;
+  private static final long CLOSED = -1;
 
   private final ConnectedClients clients;
   private final InboundHandler inbound;
@@ -28,12 +28,14 @@ final class ClientConnection implements Transport.Receiver, FrameStream.MemoryBu
   private final Consumer<String> log;
   private final Outbox answers = new Outbox(1024, 32L << 20);
   private final Transport transport;
-  private final SubscriptionSender feed;
-  private final AtomicLong held = new AtomicLong();
-  private volatile long lastAsked = System.nanoTime();
+  private final SubscriptionSender subscription;
+  private final AtomicLong reservedBytes = new AtomicLong();
+  private volatile long lastRequestNanos = System.nanoTime();
 
   /**
-   * @param log takes the reason if the connection is closed because of the client's error
+   * Creates the connection without starting it.
+   *
+   * @param log receives the reason if the connection is closed because of the client's error
    */
   ClientConnection(
       FrameStream stream,
@@ -46,36 +48,38 @@ final class ClientConnection implements Transport.Receiver, FrameStream.MemoryBu
     this.inbound = inbound;
     this.flushes = network.flushes();
     this.log = log;
-    this.feed = new SubscriptionSender(inbound, this::send, System::nanoTime);
-    stream.readInto(this);
+    this.subscription = new SubscriptionSender(inbound, this::send, System::nanoTime);
+    stream.setMemoryBudget(this);
     this.transport =
-        network.reactor().transport(stream, answers, Frame.MAX_ASK_BYTES, SILENCE_MILLIS, this);
+        network
+            .reactor()
+            .transport(stream, answers, Frame.MAX_REQUEST_BYTES, IDLE_TIMEOUT_MILLIS, this);
   }
 
   void start() {
-    clients.enter(this);
+    clients.add(this);
     transport.start();
   }
 
   @Override
-  public void received(Frame next) throws IOException {
-    reserve(next);
-    if (!feed.heard()) {
+  public void received(Frame frame) throws IOException {
+    dispatch(frame);
+    if (!subscription.checkProgress()) {
       throw new MalformedBytesException("the subscriber does not read its entries");
     }
   }
 
-  private void reserve(Frame next) throws MalformedBytesException {
-    switch (next) {
+  private void dispatch(Frame frame) throws MalformedBytesException {
+    switch (frame) {
       case Frame.Ask ask -> {
-        lastAsked = System.nanoTime();
+        lastRequestNanos = System.nanoTime();
         inbound.request(ask, response -> send(new Frame.Answer(response)));
       }
       case Frame.Ping() -> send(new Frame.Pong());
       case Frame.Admin(ServerAdminRequest request) ->
           inbound.request(request, response -> send(new Frame.AdminAnswer(response)));
       case Frame.Subscribe f -> {
-        if (!feed.subscribe(f.from())) {
+        if (!subscription.subscribe(f.from())) {
           throw f.unexpected();
         }
       }
@@ -90,8 +94,8 @@ final class ClientConnection implements Transport.Receiver, FrameStream.MemoryBu
   }
 
   private void send(Frame frame) {
-    if (!clients.take(this, FrameSizeEstimate.bytes(frame)) || !answers.add(frame)) {
-      close(); // it sends requests, but does not read the responses
+    if (!clients.reserve(this, FrameSizeEstimate.bytes(frame)) || !answers.add(frame)) {
+      close(); // the client sends requests, but does not read the responses
     }
     flushes.frameAdded(transport);
   }
@@ -102,14 +106,14 @@ final class ClientConnection implements Transport.Receiver, FrameStream.MemoryBu
     for (Frame frame : frames) {
       bytes += FrameSizeEstimate.bytes(frame);
     }
-    clients.giveBack(this, bytes);
-    feed.written(frames);
+    clients.release(this, bytes);
+    subscription.written(frames);
   }
 
   @Override
   public void ended(IOException why) {
-    feed.close();
-    clients.leave(this);
+    subscription.close();
+    clients.remove(this);
     if (why instanceof MalformedBytesException) {
       log.accept(why.getMessage());
     }
@@ -117,14 +121,14 @@ final class ClientConnection implements Transport.Receiver, FrameStream.MemoryBu
 
   @Override
   public void reserve(long bytes) throws IOException {
-    if (!clients.take(this, bytes)) {
+    if (!clients.reserve(this, bytes)) {
       throw new IOException("no memory for a frame of " + bytes + " bytes");
     }
   }
 
   @Override
   public void release(long bytes) {
-    clients.giveBack(this, bytes);
+    clients.release(this, bytes);
   }
 
   /**
@@ -132,21 +136,21 @@ final class ClientConnection implements Transport.Receiver, FrameStream.MemoryBu
    *
    * @return false if the connection is closed
    */
-  boolean hold(long bytes) {
-    return held.getAndUpdate(now -> now == GONE ? GONE : now + bytes) != GONE;
+  boolean addReservedBytes(long bytes) {
+    return reservedBytes.getAndUpdate(now -> now == CLOSED ? CLOSED : now + bytes) != CLOSED;
   }
 
-  /** Ends the count, and returns the memory that was counted. */
-  long forgetHeld() {
-    return Math.max(0, held.getAndSet(GONE));
+  /** Stops accounting memory to this client, and returns the bytes that were reserved. */
+  long stopAccounting() {
+    return Math.max(0, reservedBytes.getAndSet(CLOSED));
   }
 
-  long held() {
-    return Math.max(0, held.get());
+  long reservedBytes() {
+    return Math.max(0, reservedBytes.get());
   }
 
-  long lastAsked() {
-    return lastAsked;
+  long lastRequestNanos() {
+    return lastRequestNanos;
   }
 
   void close() {

@@ -18,51 +18,53 @@ public final class ConnectedClients {
    */
   private static final long MAX_BYTES = 64L << 20;
 
-  private final int places;
+  private final int maxClients;
 
   private final Set<ClientConnection> connected = ConcurrentHashMap.newKeySet();
-  private final AtomicLong held = new AtomicLong();
+  private final AtomicLong totalReserved = new AtomicLong();
 
-  ConnectedClients(int places) {
-    this.places = places;
+  ConnectedClients(int maxClients) {
+    this.maxClients = maxClients;
   }
 
-  void enter(ClientConnection client) {
+  void add(ClientConnection client) {
     connected.add(client);
-    if (connected.size() > places) {
-      lowest(ClientConnection::lastAsked).ifPresent(this::expel);
+    if (connected.size() > maxClients) {
+      minBy(ClientConnection::lastRequestNanos).ifPresent(this::evict);
     }
   }
 
-  void leave(ClientConnection client) {
+  void remove(ClientConnection client) {
     connected.remove(client);
-    held.addAndGet(-client.forgetHeld());
+    totalReserved.addAndGet(-client.stopAccounting());
   }
 
   /**
+   * Reserves memory for a client, and evicts the largest consumers while the limit is exceeded.
+   *
    * @return false if this client was disconnected
    */
-  boolean take(ClientConnection client, long bytes) {
-    if (!client.hold(bytes)) {
+  boolean reserve(ClientConnection client, long bytes) {
+    if (!client.addReservedBytes(bytes)) {
       return false;
     }
-    boolean stays = true;
-    long now = held.addAndGet(bytes);
-    while (now > MAX_BYTES) {
-      Optional<ClientConnection> holdsMost = lowest(one -> -one.held());
-      if (holdsMost.isEmpty()) {
-        return stays;
+    boolean staysConnected = true;
+    long total = totalReserved.addAndGet(bytes);
+    while (total > MAX_BYTES) {
+      Optional<ClientConnection> largestConsumer = minBy(one -> -one.reservedBytes());
+      if (largestConsumer.isEmpty()) {
+        return staysConnected;
       }
-      stays = stays && holdsMost.get() != client;
-      expel(holdsMost.get());
-      now = held.get();
+      staysConnected = staysConnected && largestConsumer.get() != client;
+      evict(largestConsumer.get());
+      total = totalReserved.get();
     }
-    return stays;
+    return staysConnected;
   }
 
-  void giveBack(ClientConnection client, long bytes) {
-    if (client.hold(-bytes)) {
-      held.addAndGet(-bytes);
+  void release(ClientConnection client, long bytes) {
+    if (client.addReservedBytes(-bytes)) {
+      totalReserved.addAndGet(-bytes);
     }
   }
 
@@ -71,25 +73,25 @@ public final class ConnectedClients {
   }
 
   /** The memory that requests and responses of clients use. */
-  public long heldBytes() {
-    return held.get();
+  public long reservedBytes() {
+    return totalReserved.get();
   }
 
   /** Whether all responses so far have been passed to the kernel. */
-  public boolean haveTheirAnswers() {
-    return connected.stream().allMatch(client -> client.held() == 0);
+  public boolean areResponsesSent() {
+    return connected.stream().allMatch(client -> client.reservedBytes() == 0);
   }
 
   void closeAll() {
     connected.forEach(ClientConnection::close);
   }
 
-  private void expel(ClientConnection client) {
-    leave(client);
+  private void evict(ClientConnection client) {
+    remove(client);
     client.close();
   }
 
-  private Optional<ClientConnection> lowest(ToLongFunction<ClientConnection> key) {
+  private Optional<ClientConnection> minBy(ToLongFunction<ClientConnection> key) {
     return connected.stream().min(Comparator.comparingLong(key));
   }
 }

@@ -26,7 +26,7 @@ public final class ConnectionAcceptor {
    */
   private static final int BUFFER_BYTES = 8 << 10;
 
-  private static final int HELLO_MILLIS = 2000;
+  private static final int HELLO_TIMEOUT_MILLIS = 2000;
 
   /**
    * The maximum number of connected servers; they need not be members, since this server may not
@@ -43,12 +43,14 @@ public final class ConnectionAcceptor {
   private final UnidentifiedConnections unidentified;
   private final ConnectedClients clients;
   private final Map<NodeId, InboundPeerConnection> peers = new ConcurrentHashMap<>();
-  private final Set<Socket> unknown = ConcurrentHashMap.newKeySet();
+  private final Set<Socket> handshakingSockets = ConcurrentHashMap.newKeySet();
   private volatile boolean closed;
 
   /**
-   * @param socket bound; closed by this object
-   * @param maxClients limit of connected clients
+   * Creates the acceptor without starting it.
+   *
+   * @param socket a bound socket, which this object closes
+   * @param maxClients the maximum number of connected clients
    */
   public ConnectionAcceptor(
       NodeId self,
@@ -87,7 +89,7 @@ public final class ConnectionAcceptor {
 
   public void close() throws IOException, InterruptedException {
     stopAccepting();
-    for (Socket connection : unknown) {
+    for (Socket connection : handshakingSockets) {
       connection.close();
     }
     clients.closeAll();
@@ -121,53 +123,53 @@ public final class ConnectionAcceptor {
   }
 
   private void serve(Socket accepted) {
-    boolean isWelcome = false;
+    boolean isAdmitted = false;
     try {
-      unknown.add(accepted);
+      handshakingSockets.add(accepted);
       if (!closed) {
         accepted.setTcpNoDelay(true);
-        welcome(accepted);
-        isWelcome = true;
+        handshake(accepted);
+        isAdmitted = true;
       }
     } catch (MalformedBytesException | UntrustedPeerException e) {
-      complain(accepted, e.getMessage());
+      logClosed(accepted, e.getMessage());
     } catch (IOException e) {
       // The other side closed the connection.
     } finally {
-      unknown.remove(accepted);
-      if (!isWelcome) {
-        UnidentifiedConnections.turnAway(accepted);
+      handshakingSockets.remove(accepted);
+      if (!isAdmitted) {
+        UnidentifiedConnections.closeQuietly(accepted);
       }
     }
   }
 
-  private void complain(Socket accepted, @Nullable String why) {
+  private void logClosed(Socket accepted, @Nullable String why) {
     log.accept("closed a connection from " + accepted.getInetAddress() + ": " + why);
   }
 
-  private void welcome(Socket accepted) throws IOException {
+  private void handshake(Socket accepted) throws IOException {
     FrameStream stream;
     Frame.Hello hello;
-    unidentified.arrived(accepted);
+    unidentified.add(accepted);
     try {
-      accepted.setSoTimeout(HELLO_MILLIS);
-      Socket trusted = network.credentials().toClient(accepted);
+      accepted.setSoTimeout(HELLO_TIMEOUT_MILLIS);
+      Socket trusted = network.credentials().secureIncoming(accepted);
       stream = new FrameStream(trusted, accepted, BUFFER_BYTES, network.traffic());
-      hello = hello(stream);
+      hello = readHello(stream);
       Optional<String> server = hello.server().map(caller -> caller.id().name());
-      network.credentials().admit(trusted, server, hello.token());
+      network.credentials().authenticate(trusted, server, hello.token());
     } finally {
-      unidentified.identified(accepted);
+      unidentified.remove(accepted);
     }
     if (hello.server().isPresent()) {
       servePeer(hello.server().get(), stream);
     } else {
-      new ClientConnection(stream, network, clients, inbound, why -> complain(accepted, why))
+      new ClientConnection(stream, network, clients, inbound, why -> logClosed(accepted, why))
           .start();
     }
   }
 
-  private Frame.Hello hello(FrameStream stream) throws IOException {
+  private Frame.Hello readHello(FrameStream stream) throws IOException {
     if (!(stream.read(Frame.MAX_HELLO_BYTES) instanceof Frame.Hello hello)) {
       throw new MalformedBytesException("the first frame is not a hello");
     }

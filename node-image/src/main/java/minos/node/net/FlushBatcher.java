@@ -12,24 +12,24 @@ public final class FlushBatcher {
   private final Set<Transport> delayed = new LinkedHashSet<>();
 
   /** The thread that runs the current turn. */
-  private volatile @Nullable Thread inTurn;
+  private volatile @Nullable Thread batchingThread;
 
   /** Runs one iteration of the event loop. */
   public void batch(Runnable turn) {
-    inTurn = Thread.currentThread();
+    batchingThread = Thread.currentThread();
     try {
       turn.run();
-      inTurn = null;
+      batchingThread = null;
       delayed.forEach(Transport::flush);
     } finally {
-      inTurn = null;
+      batchingThread = null;
       delayed.clear();
     }
   }
 
   /** Called when a frame was added to the outbox of this connection. */
   void frameAdded(Transport connection) {
-    if (Thread.currentThread().equals(inTurn)) {
+    if (Thread.currentThread().equals(batchingThread)) {
       delayed.add(connection);
     } else {
       connection.flush();

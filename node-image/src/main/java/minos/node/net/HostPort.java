@@ -5,7 +5,9 @@ import java.net.InetSocketAddress;
 /** The address of a server. The host is looked up at each use, since its IP address may change. */
 public record HostPort(String host, int port) {
   /**
-   * @throws IllegalArgumentException if the text is not {@code host:port}
+   * Parses an address.
+   *
+   * @throws IllegalArgumentException if the string is not {@code host:port}
    */
   public static HostPort parse(String text) {
     int colon = text.lastIndexOf(':');

@@ -40,13 +40,13 @@ public interface InboundHandler {
   }
 
   /**
-   * Requests committed entries from an index on; the answer comes when there is at least one.
+   * Requests committed entries from an index on.
    *
-   * @param news called once, as soon as there is one; must not block
-   * @return false if the server is overloaded; {@code news} is then never called
+   * @param watcher called once, as soon as there is at least one entry; must not block
+   * @return false if the server is overloaded; the callback is then never called
    */
-  boolean awaitEntries(long from, Consumer<News> news);
+  boolean awaitEntries(long from, Consumer<News> watcher);
 
   /** Cancels {@link #awaitEntries}. */
-  void cancel(Consumer<News> news);
+  void cancel(Consumer<News> watcher);
 }

@@ -12,13 +12,13 @@ import minos.wire.Outbox;
 /** Receives messages over a connection that a peer has opened; replies go over another one. */
 final class InboundPeerConnection implements Transport.Receiver {
   /** The time after which a silent connection is closed; peers send five pings per second. */
-  private static final int SILENCE_MILLIS = 1500;
+  private static final int IDLE_TIMEOUT_MILLIS = 1500;
 
   private final Frame.Caller peer;
   private final InboundHandler inbound;
   private final AtomicBoolean detached;
   private final Consumer<String> log;
-  private final Consumer<InboundPeerConnection> left;
+  private final Consumer<InboundPeerConnection> onClosed;
   private final Outbox pongs = new Outbox(1, 1);
   private final Transport transport;
 
@@ -28,15 +28,15 @@ final class InboundPeerConnection implements Transport.Receiver {
       NetworkResources network,
       InboundHandler inbound,
       Consumer<String> log,
-      Consumer<InboundPeerConnection> left)
+      Consumer<InboundPeerConnection> onClosed)
       throws IOException {
     this.peer = peer;
     this.inbound = inbound;
     this.detached = network.detached();
     this.log = log;
-    this.left = left;
+    this.onClosed = onClosed;
     this.transport =
-        network.reactor().transport(stream, pongs, Frame.MAX_BYTES, SILENCE_MILLIS, this);
+        network.reactor().transport(stream, pongs, Frame.MAX_BYTES, IDLE_TIMEOUT_MILLIS, this);
   }
 
   NodeId peer() {
@@ -55,7 +55,7 @@ final class InboundPeerConnection implements Transport.Receiver {
     if (next instanceof Frame.Peer frame) {
       inbound.received(peer, frame);
     } else if (next instanceof Frame.Ping) {
-      pongs.addNewest(new Frame.Pong());
+      pongs.addDroppingOldest(new Frame.Pong());
       transport.flush();
     } else {
       throw next.unexpected();
@@ -64,7 +64,7 @@ final class InboundPeerConnection implements Transport.Receiver {
 
   @Override
   public void ended(IOException why) {
-    left.accept(this);
+    onClosed.accept(this);
     if (why instanceof MalformedBytesException) {
       log.accept("closed the connection from " + peer.id() + ": " + why.getMessage());
     }

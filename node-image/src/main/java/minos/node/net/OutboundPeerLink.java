@@ -33,11 +33,11 @@ import org.jspecify.annotations.Nullable;
 public final class OutboundPeerLink {
   private static final int CONNECT_MILLIS = 300;
   private static final int BUFFER_BYTES = 8 << 10;
-  private static final int PAUSE_MILLIS = 100;
-  private static final int PING_MILLIS = 200;
+  private static final int RECONNECT_DELAY_MILLIS = 100;
+  private static final int PING_INTERVAL_MILLIS = 200;
 
   /** A peer that answers no ping for this long is considered unreachable. */
-  private static final int SILENCE_MILLIS = 800;
+  private static final int PING_TIMEOUT_MILLIS = 800;
 
   private final Frame.Caller self;
   private final NodeId peer;
@@ -49,10 +49,12 @@ public final class OutboundPeerLink {
   private volatile boolean closed;
   private volatile @Nullable Connection connection;
   private boolean reportedLost;
-  private long reported = System.nanoTime() - TimeUnit.SECONDS.toNanos(10);
+  private long lastReportNanos = System.nanoTime() - TimeUnit.SECONDS.toNanos(10);
 
   /**
-   * @param address looked up at each connect
+   * Creates the link without starting it.
+   *
+   * @param address supplies the peer's address for each connection attempt
    */
   public OutboundPeerLink(
       Frame.Caller self,
@@ -74,10 +76,10 @@ public final class OutboundPeerLink {
 
   /** Sends a message without blocking. */
   public void send(Message message) {
-    Connection now = connection;
-    if (!network.detached().get() && now != null) {
-      outbox.addNewest(new Frame.Peer(message));
-      network.flushes().frameAdded(now.transport);
+    Connection current = connection;
+    if (!network.detached().get() && current != null) {
+      outbox.addDroppingOldest(new Frame.Peer(message));
+      network.flushes().frameAdded(current.transport);
     }
   }
 
@@ -93,18 +95,18 @@ public final class OutboundPeerLink {
 
   /** Whether the peer has answered a ping over the current connection. */
   public boolean isConnected() {
-    Connection now = connection;
-    return now != null && now.answered;
+    Connection current = connection;
+    return current != null && current.answered;
   }
 
   /** Ends the link soon, without waiting. */
-  void end() {
+  void closeAsync() {
     closed = true;
     thread.interrupt();
   }
 
   public void close() throws InterruptedException {
-    end();
+    closeAsync();
     thread.join();
   }
 
@@ -115,7 +117,7 @@ public final class OutboundPeerLink {
         if (!closed) {
           reportLost(why);
           outbox.clear();
-          Thread.sleep(PAUSE_MILLIS);
+          Thread.sleep(RECONNECT_DELAY_MILLIS);
         }
       }
     } catch (InterruptedException e) {
@@ -132,19 +134,19 @@ public final class OutboundPeerLink {
       socket.setTcpNoDelay(true);
       socket.setSoLinger(true, 0); // discard unsent data of a dead connection
       socket.connect(address.get().resolve(), CONNECT_MILLIS);
-      socket.setSoTimeout(SILENCE_MILLIS);
-      Socket trusted = network.credentials().toServer(socket, Optional.of(peer.name()));
+      socket.setSoTimeout(PING_TIMEOUT_MILLIS);
+      Socket trusted = network.credentials().secureOutgoing(socket, Optional.of(peer.name()));
       FrameStream stream = new FrameStream(trusted, socket, BUFFER_BYTES, network.traffic());
       stream.write(
           new Frame.Hello(Optional.of(self), Optional.of(peer), network.credentials().token()));
       stream.flush();
-      Connection now = new Connection(stream);
-      connection = now;
+      Connection current = new Connection(stream);
+      connection = current;
       try {
-        return now.ping();
+        return current.pingUntilClosed();
       } finally {
         connection = null;
-        now.transport.close();
+        current.transport.close();
       }
     } catch (IOException e) {
       return String.valueOf(e.getMessage());
@@ -159,17 +161,19 @@ public final class OutboundPeerLink {
 
     Connection(FrameStream stream) throws IOException {
       this.transport =
-          network.reactor().transport(stream, outbox, Frame.MAX_HELLO_BYTES, SILENCE_MILLIS, this);
+          network
+              .reactor()
+              .transport(stream, outbox, Frame.MAX_HELLO_BYTES, PING_TIMEOUT_MILLIS, this);
     }
 
     /** Sends pings until the connection fails, and returns the reason. */
-    String ping() throws InterruptedException {
+    String pingUntilClosed() throws InterruptedException {
       transport.start();
       while (!closed && !network.detached().get()) {
-        outbox.addNewest(new Frame.Ping());
+        outbox.addDroppingOldest(new Frame.Ping());
         transport.flush();
         try {
-          return ended.get(PING_MILLIS, TimeUnit.MILLISECONDS);
+          return ended.get(PING_INTERVAL_MILLIS, TimeUnit.MILLISECONDS);
         } catch (TimeoutException e) {
           // The connection is open: send the next ping.
         } catch (ExecutionException e) {
@@ -193,16 +197,17 @@ public final class OutboundPeerLink {
     @Override
     public void ended(IOException why) {
       boolean silent = why instanceof SocketTimeoutException;
-      ended.complete(silent ? "no answer within " + SILENCE_MILLIS + " ms" : "connection lost");
+      ended.complete(
+          silent ? "no answer within " + PING_TIMEOUT_MILLIS + " ms" : "connection lost");
     }
   }
 
   private synchronized void reportLost(String why) {
     long now = System.nanoTime();
-    if (!reportedLost && now - reported > TimeUnit.SECONDS.toNanos(1)) {
+    if (!reportedLost && now - lastReportNanos > TimeUnit.SECONDS.toNanos(1)) {
       log.accept("no connection to " + peer + " at " + address.get() + ": " + why);
       reportedLost = true;
-      reported = now;
+      lastReportNanos = now;
     }
   }
 

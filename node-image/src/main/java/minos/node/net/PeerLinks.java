@@ -30,13 +30,15 @@ public final class PeerLinks {
   private final Map<NodeId, HostPort> configured;
   private final NetworkResources network;
   private final Consumer<String> log;
-  private final Map<NodeId, HostPort> members = new ConcurrentHashMap<>();
-  private final Map<NodeId, HostPort> callers = new ConcurrentHashMap<>();
+  private final Map<NodeId, HostPort> memberAddresses = new ConcurrentHashMap<>();
+  private final Map<NodeId, HostPort> helloAddresses = new ConcurrentHashMap<>();
   private final Map<NodeId, OutboundPeerLink> links = new ConcurrentSkipListMap<>();
   private boolean closed;
 
   /**
-   * @param configured addresses in this server's configuration
+   * Creates an empty set of links.
+   *
+   * @param configured the addresses in this server's configuration
    */
   public PeerLinks(
       Frame.Caller self,
@@ -79,7 +81,8 @@ public final class PeerLinks {
 
   /** Records the address of a server that has connected. */
   public void peerConnected(Frame.Caller caller) {
-    address(caller.id(), caller.address()).ifPresent(it -> callers.put(caller.id(), it));
+    parseAddress(caller.id(), caller.address())
+        .ifPresent(it -> helloAddresses.put(caller.id(), it));
   }
 
   /** Opens links to the members, and closes all others. */
@@ -87,7 +90,7 @@ public final class PeerLinks {
     for (Map.Entry<NodeId, Member> member : membership.members().entrySet()) {
       NodeId id = member.getKey();
       if (!member.getValue().address().isEmpty()) {
-        address(id, member.getValue().address()).ifPresent(it -> members.put(id, it));
+        parseAddress(id, member.getValue().address()).ifPresent(it -> memberAddresses.put(id, it));
       }
       if (!id.equals(self.id()) && !links.containsKey(id)) {
         openOrWarn(id);
@@ -106,12 +109,12 @@ public final class PeerLinks {
   private void closeLinksToNonMembers(Membership membership) {
     for (NodeId linked : List.copyOf(links.keySet())) {
       if (!membership.members().containsKey(linked)) {
-        Optional.ofNullable(links.remove(linked)).ifPresent(OutboundPeerLink::end);
+        Optional.ofNullable(links.remove(linked)).ifPresent(OutboundPeerLink::closeAsync);
       }
     }
   }
 
-  private Optional<HostPort> address(NodeId id, String text) {
+  private Optional<HostPort> parseAddress(NodeId id, String text) {
     try {
       return Optional.of(HostPort.parse(text));
     } catch (IllegalArgumentException e) {
@@ -134,8 +137,8 @@ public final class PeerLinks {
   /** The address of a server, if known. */
   public Optional<HostPort> addressOf(NodeId peer) {
     return Optional.ofNullable(configured.get(peer))
-        .or(() -> Optional.ofNullable(members.get(peer)))
-        .or(() -> Optional.ofNullable(callers.get(peer)));
+        .or(() -> Optional.ofNullable(memberAddresses.get(peer)))
+        .or(() -> Optional.ofNullable(helloAddresses.get(peer)));
   }
 
   /** The open links. */

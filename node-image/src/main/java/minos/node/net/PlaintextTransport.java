@@ -33,28 +33,28 @@ final class PlaintextTransport implements Transport {
   private final Outbox outbox;
   private final Receiver receiver;
   private final FrameAssembler assembler;
-  private final long silenceNanos;
+  private final long idleTimeoutNanos;
   private final AtomicBoolean ended = new AtomicBoolean();
-  private volatile long heard = System.nanoTime();
+  private volatile long lastReadNanos = System.nanoTime();
   private volatile @Nullable SelectionKey key;
 
-  private final ReentrantLock writing = new ReentrantLock();
+  private final ReentrantLock writeLock = new ReentrantLock();
 
   /**
-   * The encoded bytes that the kernel has not accepted yet; {@link #writing} guards this field and
-   * the next two.
+   * The encoded bytes that the kernel has not accepted yet; {@link #writeLock} guards this field
+   * and the next two.
    */
-  private ByteBuffer leaving = ByteBuffer.allocate(0);
+  private ByteBuffer unsentBytes = ByteBuffer.allocate(0);
 
-  private List<Frame> underWay = List.of();
-  private boolean waitsForKernel;
+  private List<Frame> framesBeingWritten = List.of();
+  private boolean awaitsWritable;
 
   PlaintextTransport(
       Reactor reactor,
       FrameStream stream,
       Outbox outbox,
       int maxBytes,
-      long silenceNanos,
+      long idleTimeoutNanos,
       Receiver receiver)
       throws IOException {
     this.reactor = reactor;
@@ -63,7 +63,7 @@ final class PlaintextTransport implements Transport {
     this.outbox = outbox;
     this.receiver = receiver;
     this.assembler = stream.assembler(maxBytes);
-    this.silenceNanos = silenceNanos;
+    this.idleTimeoutNanos = idleTimeoutNanos;
     channel.configureBlocking(false);
   }
 
@@ -77,7 +77,7 @@ final class PlaintextTransport implements Transport {
   void register(Selector selector) {
     try {
       key = channel.register(selector, SelectionKey.OP_READ, this);
-      take(stream.rest());
+      decodeFrames(stream.bufferedBytes());
       flush();
     } catch (IOException | CancelledKeyException e) {
       end(e instanceof IOException io ? io : new ClosedChannelException());
@@ -85,14 +85,14 @@ final class PlaintextTransport implements Transport {
   }
 
   /** Reads or writes, because the socket is ready for that. */
-  void serve(ByteBuffer buffer) {
+  void onReady(ByteBuffer buffer) {
     try {
-      SelectionKey known = key;
-      if (known != null && known.isReadable()) {
+      SelectionKey selectionKey = key;
+      if (selectionKey != null && selectionKey.isReadable()) {
         read(buffer);
       }
-      if (known != null && known.isWritable()) {
-        resume(known);
+      if (selectionKey != null && selectionKey.isWritable()) {
+        resume(selectionKey);
       }
     } catch (CancelledKeyException e) {
       end(new ClosedChannelException());
@@ -101,13 +101,13 @@ final class PlaintextTransport implements Transport {
     }
   }
 
-  private void resume(SelectionKey known) {
-    writing.lock();
+  private void resume(SelectionKey selectionKey) {
+    writeLock.lock();
     try {
-      waitsForKernel = false;
-      known.interestOps(SelectionKey.OP_READ);
+      awaitsWritable = false;
+      selectionKey.interestOps(SelectionKey.OP_READ);
     } finally {
-      writing.unlock();
+      writeLock.unlock();
     }
     flush();
   }
@@ -117,20 +117,20 @@ final class PlaintextTransport implements Transport {
     if (channel.read(buffer) < 0) {
       throw new EOFException("connection ended");
     }
-    heard = System.nanoTime();
-    take(buffer.flip());
+    lastReadNanos = System.nanoTime();
+    decodeFrames(buffer.flip());
   }
 
-  private void take(ByteBuffer bytes) throws IOException {
+  private void decodeFrames(ByteBuffer bytes) throws IOException {
     try {
-      assembler.take(bytes, receiver::received);
+      assembler.accept(bytes, receiver::received);
     } catch (RuntimeException e) {
-      throw Transport.brokenBy(e);
+      throw Transport.wrapBug(e);
     }
   }
 
-  void endIfSilent(long now) {
-    if (now - heard > silenceNanos) {
+  void closeIfIdle(long now) {
+    if (now - lastReadNanos > idleTimeoutNanos) {
       end(new SocketTimeoutException("no data received for too long"));
     }
   }
@@ -139,17 +139,17 @@ final class PlaintextTransport implements Transport {
 
   @Override
   public void flush() {
-    SelectionKey known = key;
-    if (known == null) {
+    SelectionKey selectionKey = key;
+    if (selectionKey == null) {
       return; // not registered yet; the reactor will flush it
     }
     List<Frame> written = new ArrayList<>();
     try {
-      writing.lock();
+      writeLock.lock();
       try {
-        write(known, written);
+        write(selectionKey, written);
       } finally {
-        writing.unlock();
+        writeLock.unlock();
       }
     } catch (IOException e) {
       end(e);
@@ -160,22 +160,24 @@ final class PlaintextTransport implements Transport {
   }
 
   /**
-   * @param written takes the frames that were passed to the kernel completely
+   * Writes frames until the outbox is empty or the socket accepts no more.
+   *
+   * @param written collects the frames that were passed to the kernel completely
    */
-  private void write(SelectionKey known, List<Frame> written) throws IOException {
-    while (!waitsForKernel) {
-      if (!leaving.hasRemaining()) {
-        written.addAll(underWay);
-        underWay = outbox.poll(CHUNK_BYTES);
-        if (underWay.isEmpty()) {
+  private void write(SelectionKey selectionKey, List<Frame> written) throws IOException {
+    while (!awaitsWritable) {
+      if (!unsentBytes.hasRemaining()) {
+        written.addAll(framesBeingWritten);
+        framesBeingWritten = outbox.poll(CHUNK_BYTES);
+        if (framesBeingWritten.isEmpty()) {
           return;
         }
-        leaving = stream.encode(underWay);
+        unsentBytes = stream.encode(framesBeingWritten);
       }
-      channel.write(leaving);
-      if (leaving.hasRemaining()) {
-        waitsForKernel = true;
-        known.interestOps(SelectionKey.OP_READ | SelectionKey.OP_WRITE);
+      channel.write(unsentBytes);
+      if (unsentBytes.hasRemaining()) {
+        awaitsWritable = true;
+        selectionKey.interestOps(SelectionKey.OP_READ | SelectionKey.OP_WRITE);
         reactor.wakeUp();
       }
     }

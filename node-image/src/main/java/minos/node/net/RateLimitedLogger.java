@@ -8,13 +8,13 @@ import java.util.function.Consumer;
  * number of omitted ones.
  */
 final class RateLimitedLogger implements Consumer<String> {
-  private static final int AT_ONCE = 10;
+  private static final int LINES_PER_WINDOW = 10;
   private static final long WINDOW_NANOS = TimeUnit.SECONDS.toNanos(1);
 
   private final Consumer<String> log;
   private long windowBegan = System.nanoTime();
-  private int said;
-  private long unsaid;
+  private int loggedLines;
+  private long omittedLines;
 
   RateLimitedLogger(Consumer<String> log) {
     this.log = log;
@@ -25,17 +25,17 @@ final class RateLimitedLogger implements Consumer<String> {
     long now = System.nanoTime();
     if (now - windowBegan > WINDOW_NANOS) {
       windowBegan = now;
-      said = 0;
-      if (unsaid > 0) {
-        log.accept("omitted " + unsaid + " more lines");
-        unsaid = 0;
+      loggedLines = 0;
+      if (omittedLines > 0) {
+        log.accept("omitted " + omittedLines + " more lines");
+        omittedLines = 0;
       }
     }
-    if (said < AT_ONCE) {
-      said++;
+    if (loggedLines < LINES_PER_WINDOW) {
+      loggedLines++;
       log.accept(line);
     } else {
-      unsaid++;
+      omittedLines++;
     }
   }
 }

@@ -18,25 +18,27 @@ import minos.wire.Outbox;
  */
 public final class Reactor implements Closeable {
   private static final int BUFFER_BYTES = 256 << 10;
-  private static final long LOOK_MILLIS = 200;
+  private static final long IDLE_CHECK_MILLIS = 200;
 
   private final Selector selector;
-  private final Runnable settled;
-  private final Consumer<Throwable> fatal;
+  private final Runnable afterReads;
+  private final Consumer<Throwable> onFatal;
   private final Thread thread;
   private final ByteBuffer buffer = ByteBuffer.allocateDirect(BUFFER_BYTES);
   private final Queue<PlaintextTransport> addedTransports = new ConcurrentLinkedQueue<>();
-  private long lastLook = System.nanoTime();
+  private long lastIdleCheck = System.nanoTime();
   private volatile boolean closing;
 
   /**
-   * @param settled runs when everything available has been read
-   * @param fatal takes the reason if the reactor fails
+   * Creates the reactor without starting it.
+   *
+   * @param afterReads runs when everything available has been read
+   * @param onFatal receives the cause if the reactor fails
    */
-  public Reactor(String name, Runnable settled, Consumer<Throwable> fatal) throws IOException {
+  public Reactor(String name, Runnable afterReads, Consumer<Throwable> onFatal) throws IOException {
     this.selector = Selector.open();
-    this.settled = settled;
-    this.fatal = fatal;
+    this.afterReads = afterReads;
+    this.onFatal = onFatal;
     this.thread = Thread.ofPlatform().name(name + "-reactor").daemon().unstarted(this::run);
   }
 
@@ -49,21 +51,21 @@ public final class Reactor implements Closeable {
    *
    * @param stream no longer used by anybody else
    * @param maxBytes longest frame to accept
-   * @param silenceMillis closes the connection after this time without a byte
+   * @param idleTimeoutMillis closes the connection after this time without a byte
    */
   Transport transport(
       FrameStream stream,
       Outbox outbox,
       int maxBytes,
-      int silenceMillis,
+      int idleTimeoutMillis,
       Transport.Receiver receiver)
       throws IOException {
     if (stream.channel().isEmpty()) {
-      stream.readTimeout(silenceMillis);
-      return new TlsTransport(stream, outbox, maxBytes, receiver, settled);
+      stream.setReadTimeout(idleTimeoutMillis);
+      return new TlsTransport(stream, outbox, maxBytes, receiver, afterReads);
     }
-    long silenceNanos = TimeUnit.MILLISECONDS.toNanos(silenceMillis);
-    return new PlaintextTransport(this, stream, outbox, maxBytes, silenceNanos, receiver);
+    long idleTimeoutNanos = TimeUnit.MILLISECONDS.toNanos(idleTimeoutMillis);
+    return new PlaintextTransport(this, stream, outbox, maxBytes, idleTimeoutNanos, receiver);
   }
 
   /** Adds a connection; any thread may call this. */
@@ -80,21 +82,21 @@ public final class Reactor implements Closeable {
   private void run() {
     try (selector) {
       while (!closing) {
-        int ignored = selector.select(key -> transport(key).serve(buffer), LOOK_MILLIS);
-        welcome();
-        settled.run();
-        look();
+        int ignored = selector.select(key -> transport(key).onReady(buffer), IDLE_CHECK_MILLIS);
+        registerAdded();
+        afterReads.run();
+        closeIdleConnections();
       }
-      welcome();
+      registerAdded();
       for (SelectionKey key : selector.keys()) {
         transport(key).close();
       }
     } catch (IOException | RuntimeException | Error e) {
-      fatal.accept(e);
+      onFatal.accept(e);
     }
   }
 
-  private void welcome() {
+  private void registerAdded() {
     while (!addedTransports.isEmpty()) {
       addedTransports.remove().register(selector);
     }
@@ -105,12 +107,12 @@ public final class Reactor implements Closeable {
   }
 
   /** Closes connections that have been silent for too long. */
-  private void look() {
+  private void closeIdleConnections() {
     long now = System.nanoTime();
-    if (now - lastLook > TimeUnit.MILLISECONDS.toNanos(LOOK_MILLIS)) {
-      lastLook = now;
+    if (now - lastIdleCheck > TimeUnit.MILLISECONDS.toNanos(IDLE_CHECK_MILLIS)) {
+      lastIdleCheck = now;
       for (SelectionKey key : selector.keys()) {
-        transport(key).endIfSilent(now);
+        transport(key).closeIfIdle(now);
       }
     }
   }

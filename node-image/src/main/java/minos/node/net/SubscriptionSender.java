@@ -16,7 +16,7 @@ import minos.wire.Frame;
  */
 final class SubscriptionSender {
   /** How long a batch may wait to be read by the subscriber. */
-  private static final long PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(10);
+  private static final long WRITE_TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(10);
 
   private enum State {
     NOT_SUBSCRIBED,
@@ -36,7 +36,7 @@ final class SubscriptionSender {
    * The callback for new entries; always the same object, since it identifies this subscription to
    * the server.
    */
-  private final Consumer<News> onNews = this::onNews;
+  private final Consumer<News> onWatchResult = this::onWatchResult;
 
   private State state = State.NOT_SUBSCRIBED;
   private long next;
@@ -44,8 +44,10 @@ final class SubscriptionSender {
   private boolean endWritten;
 
   /**
+   * Creates a sender without a subscription.
+   *
    * @param send adds a frame to the connection's queue; never blocks
-   * @param clock monotonic, in nanoseconds
+   * @param clock a monotonic clock, in nanoseconds
    */
   SubscriptionSender(InboundHandler inbound, Consumer<Frame> send, LongSupplier clock) {
     this.inbound = inbound;
@@ -54,6 +56,8 @@ final class SubscriptionSender {
   }
 
   /**
+   * Starts the subscription at a log index.
+   *
    * @return false if this connection already has a subscription, or the index is invalid
    */
   synchronized boolean subscribe(long from) {
@@ -61,22 +65,22 @@ final class SubscriptionSender {
       return false;
     }
     next = from;
-    ask();
+    requestEntries();
     return true;
   }
 
-  private void ask() {
+  private void requestEntries() {
     state = State.ASKED;
-    if (!inbound.awaitEntries(next, onNews) && state == State.ASKED) {
+    if (!inbound.awaitEntries(next, onWatchResult) && state == State.ASKED) {
       state = State.TO_ASK;
     }
   }
 
-  private synchronized void onNews(News news) {
+  private synchronized void onWatchResult(News result) {
     if (state == State.ENDED) {
       return;
     }
-    switch (news) {
+    switch (result) {
       case News.Compacted(long first) -> end(new SubscriptionEnd.Compacted(first));
       case News.Entries(List<Entry> entries) -> {
         next = entries.getLast().index() + 1;
@@ -96,34 +100,34 @@ final class SubscriptionSender {
       endWritten = true;
     } else if (state == State.WRITING
         && frames.stream().anyMatch(Frame.Committed.class::isInstance)) {
-      ask();
+      requestEntries();
     }
   }
 
   /**
-   * Called when the subscriber has sent a frame, for example a ping; checks whether it still reads.
+   * Checks whether the subscriber still reads; called when it has sent a frame, for example a ping.
    *
-   * @return false if it does not even read that its subscription has ended
+   * @return false if the subscriber does not even read the notice that its subscription has ended
    */
-  synchronized boolean heard() {
+  synchronized boolean checkProgress() {
     if (state == State.NOT_SUBSCRIBED) {
       return true;
     }
     long waited = clock.getAsLong() - writingSince;
     if (state == State.TO_ASK) {
-      ask();
-    } else if (state == State.WRITING && waited > PATIENCE_NANOS) {
+      requestEntries();
+    } else if (state == State.WRITING && waited > WRITE_TIMEOUT_NANOS) {
       end(new SubscriptionEnd.TooSlow(next));
     }
-    return state != State.ENDED || endWritten || waited <= 2 * PATIENCE_NANOS;
+    return state != State.ENDED || endWritten || waited <= 2 * WRITE_TIMEOUT_NANOS;
   }
 
   /** Ends the subscription, because the connection is closed. */
   synchronized void close() {
-    boolean asked = state == State.ASKED;
+    boolean hasPendingRequest = state == State.ASKED;
     state = State.ENDED;
-    if (asked) {
-      inbound.cancel(onNews);
+    if (hasPendingRequest) {
+      inbound.cancel(onWatchResult);
     }
   }
 

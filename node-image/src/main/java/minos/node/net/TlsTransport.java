@@ -18,21 +18,23 @@ final class TlsTransport implements Transport {
   private final Outbox outbox;
   private final int maxBytes;
   private final Receiver receiver;
-  private final Runnable settled;
+  private final Runnable afterReads;
   private final AtomicBoolean ended = new AtomicBoolean();
   private final Thread reader = Thread.ofVirtual().unstarted(this::read);
   private final Thread writer = Thread.ofVirtual().unstarted(this::write);
 
   /**
-   * @param settled runs when everything available has been read
+   * Creates the transport without starting it.
+   *
+   * @param afterReads runs when everything available has been read
    */
   TlsTransport(
-      FrameStream stream, Outbox outbox, int maxBytes, Receiver receiver, Runnable settled) {
+      FrameStream stream, Outbox outbox, int maxBytes, Receiver receiver, Runnable afterReads) {
     this.stream = stream;
     this.outbox = outbox;
     this.maxBytes = maxBytes;
     this.receiver = receiver;
-    this.settled = settled;
+    this.afterReads = afterReads;
   }
 
   @Override
@@ -45,14 +47,14 @@ final class TlsTransport implements Transport {
     try {
       while (true) {
         if (!stream.hasNext()) {
-          settled.run();
+          afterReads.run();
         }
         receiver.received(stream.read(maxBytes));
       }
     } catch (IOException e) {
       end(e);
     } catch (RuntimeException e) {
-      end(Transport.brokenBy(e));
+      end(Transport.wrapBug(e));
     }
   }
 

@@ -27,7 +27,7 @@ interface Transport {
   }
 
   /** Wraps an exception that a frame has caused, so that a bug closes only this connection. */
-  static MalformedBytesException brokenBy(RuntimeException bug) {
+  static MalformedBytesException wrapBug(RuntimeException bug) {
     return new MalformedBytesException("internal error while handling a frame: " + bug);
   }
 

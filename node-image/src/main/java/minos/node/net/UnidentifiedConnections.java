@@ -13,9 +13,9 @@ import java.util.concurrent.TimeUnit;
  * chance.
  */
 final class UnidentifiedConnections {
-  static final int MAX = 1024;
-  private static final long LIMIT_NANOS = TimeUnit.SECONDS.toNanos(2);
-  private static final long LOOK_MILLIS = 250;
+  static final int MAX_CONNECTIONS = 1024;
+  private static final long HELLO_TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(2);
+  private static final long CHECK_INTERVAL_MILLIS = 250;
 
   /** When each connection arrived, the oldest first. */
   private final LinkedHashMap<Socket, Long> waiting = new LinkedHashMap<>();
@@ -36,15 +36,15 @@ final class UnidentifiedConnections {
     timeoutThread.join();
   }
 
-  void arrived(Socket socket) {
+  void add(Socket socket) {
     synchronized (waiting) {
       waiting.put(socket, System.nanoTime());
     }
-    turnAwayOldest();
+    evictOldest();
   }
 
   /** Removes a connection whose other side has identified itself, or that is closed. */
-  void identified(Socket socket) {
+  void remove(Socket socket) {
     synchronized (waiting) {
       waiting.remove(socket);
     }
@@ -53,8 +53,8 @@ final class UnidentifiedConnections {
   private void watch() {
     try {
       while (true) {
-        Thread.sleep(LOOK_MILLIS);
-        turnAwayOldest();
+        Thread.sleep(CHECK_INTERVAL_MILLIS);
+        evictOldest();
       }
     } catch (InterruptedException e) {
       // Closed while waiting.
@@ -62,20 +62,20 @@ final class UnidentifiedConnections {
   }
 
   /** Closes the connections that are too many or overdue. */
-  private void turnAwayOldest() {
-    List<Socket> gone = new ArrayList<>();
-    long oldestAllowed = System.nanoTime() - LIMIT_NANOS;
+  private void evictOldest() {
+    List<Socket> evicted = new ArrayList<>();
+    long oldestAllowed = System.nanoTime() - HELLO_TIMEOUT_NANOS;
     synchronized (waiting) {
-      while (waiting.size() > MAX
+      while (waiting.size() > MAX_CONNECTIONS
           || (!waiting.isEmpty() && waiting.firstEntry().getValue() - oldestAllowed < 0)) {
-        gone.add(waiting.pollFirstEntry().getKey());
+        evicted.add(waiting.pollFirstEntry().getKey());
       }
     }
-    gone.forEach(UnidentifiedConnections::turnAway);
+    evicted.forEach(UnidentifiedConnections::closeQuietly);
   }
 
   /** Closes a connection. */
-  static void turnAway(Socket connection) {
+  static void closeQuietly(Socket connection) {
     try {
       connection.close();
     } catch (IOException e) {

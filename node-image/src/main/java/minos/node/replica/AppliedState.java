@@ -21,8 +21,10 @@ final class AppliedState {
   private long index;
 
   /**
-   * @param index of the last applied entry
-   * @param clock also used for commands that this server accepts as leader
+   * Wraps a state machine.
+   *
+   * @param index the index of the last applied entry
+   * @param clock also timestamps the commands that this server accepts as leader
    */
   AppliedState(NodeId self, RaftRules rules, ClusterClock clock, StateMachine machine, long index) {
     this.self = self;
@@ -46,29 +48,31 @@ final class AppliedState {
   }
 
   /** Discards the current state before a snapshot is loaded, to save memory. */
-  void awaits(SnapshotMetadata mark) {
-    loading = Optional.of(mark);
+  void beginLoading(SnapshotMetadata metadata) {
+    loading = Optional.of(metadata);
     machine = new StateMachine(RaftRules.OF_THE_PAPER);
   }
 
   /**
-   * Replaces the current state by that of a loaded snapshot, and returns whether it did.
+   * Replaces the current state with a loaded snapshot.
    *
-   * @return false if a newer one was requested meanwhile
+   * @return false, without replacing it, if a newer snapshot was requested meanwhile
    */
-  boolean isReplacedBy(SnapshotMetadata mark, StateMachine restored, long nowNanos) {
-    if (!loading.equals(Optional.of(mark))) {
+  boolean tryInstall(SnapshotMetadata metadata, StateMachine restored, long nowNanos) {
+    if (!loading.equals(Optional.of(metadata))) {
       return false;
     }
     loading = Optional.empty();
     machine = restored;
-    index = mark.index();
-    clock.learn(machine.timeNanos(), nowNanos);
+    index = metadata.index();
+    clock.advanceTo(machine.timeNanos(), nowNanos);
     return true;
   }
 
   /**
-   * @return the reply to a command; empty for entries of the protocol
+   * Applies a committed entry.
+   *
+   * @return the reply to a command; empty for no-op and membership entries
    */
   Optional<Reply> apply(Entry entry, long nowNanos) {
     if (rules.stopsOnViolation() && entry.index() != index + 1) {
@@ -91,8 +95,8 @@ final class AppliedState {
     try {
       TimestampedCommand stamped =
           TimestampedCommand.decode(rules.executedAs(entry.payload(), self));
-      clock.learn(stamped.timeNanos(), nowNanos);
-      machine.passTimeTo(rules.sessionTime(stamped.timeNanos(), nowNanos));
+      clock.advanceTo(stamped.timeNanos(), nowNanos);
+      machine.advanceTimeTo(rules.sessionTime(stamped.timeNanos(), nowNanos));
       return machine.apply(entry.index(), stamped.command());
     } catch (MalformedBytesException e) {
       if (rules.stopsAtUndecodable()) {

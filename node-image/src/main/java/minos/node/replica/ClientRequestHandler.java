@@ -52,25 +52,25 @@ final class ClientRequestHandler {
    * @return the event for the core; empty if too many requests are pending, and this one was
    *     rejected
    */
-  Optional<Event> take(ClientRequest request, Consumer<ClientResponse> answer, long nowNanos) {
+  Optional<Event> accept(ClientRequest request, Consumer<ClientResponse> answer, long nowNanos) {
     if (pending.size() >= rules.maxPendingRequests(Replica.MAX_PENDING_REQUESTS)) {
       answer.accept(new ClientResponse.Rejected(request.id(), Optional.empty()));
       return Optional.empty();
     }
-    long number = pending.add(new PendingRequest(request, answer, foreseen(request)));
+    long number = pending.add(new PendingRequest(request, answer, predictReply(request)));
     return Optional.of(
         switch (request) {
           case ClientRequest.Propose(long ignored, Command command) ->
               new Event.Proposed(
                   number, new TimestampedCommand(clock.at(nowNanos), command).encode());
           case ClientRequest.Read read -> new Event.ReadRequested(number, read.anywhere());
-          case ClientRequest.Administer(long ignored, ClusterAdminRequest wish) ->
-              event(number, wish);
+          case ClientRequest.Administer(long ignored, ClusterAdminRequest adminRequest) ->
+              event(number, adminRequest);
         });
   }
 
-  private static Event event(long number, ClusterAdminRequest wish) {
-    return switch (wish) {
+  private static Event event(long number, ClusterAdminRequest adminRequest) {
+    return switch (adminRequest) {
       case ClusterAdminRequest.Members() -> new Event.ReadRequested(number, false);
       case ClusterAdminRequest.Change(MembershipChange change) ->
           new Event.MembershipProposed(number, change);
@@ -80,7 +80,7 @@ final class ClientRequestHandler {
   }
 
   /** Predicts the reply to a command; only flawed rules, which never stop a server, need it. */
-  private Optional<Reply> foreseen(ClientRequest request) {
+  private Optional<Reply> predictReply(ClientRequest request) {
     return !rules.stopsOnViolation()
             && request instanceof ClientRequest.Propose(long ignored, Command command)
         ? state.machine().predictReply(command)
@@ -118,8 +118,8 @@ final class ClientRequestHandler {
     Optional<ClientRequest> request = pending.find(read.request()).map(PendingRequest::request);
     if (request.isPresent()
         && request.get() instanceof ClientRequest.Read(long id, StateQuery query, var a)) {
-      Reply reply = state.machine().ask(query);
-      pending.answer(read.request(), asked -> new ClientResponse.Answered(id, reply));
+      Reply reply = state.machine().query(query);
+      pending.answer(read.request(), waiting -> new ClientResponse.Answered(id, reply));
     } else {
       confirm(read.request());
     }
@@ -127,26 +127,28 @@ final class ClientRequestHandler {
 
   // Answers
 
-  void executed(long number, Reply reply) {
-    pending.answer(number, asked -> asked.answered(reply, rules));
+  void onExecuted(long number, Reply reply) {
+    pending.answer(number, waiting -> waiting.successResponse(reply, rules));
   }
 
   /**
-   * @param response is given the number that the client chose
+   * Answers a pending request.
+   *
+   * @param response builds the response from the client's request id
    */
   void answer(long number, LongFunction<ClientResponse> response) {
-    pending.answer(number, asked -> response.apply(asked.request().id()));
+    pending.answer(number, waiting -> response.apply(waiting.request().id()));
   }
 
   /** Reports to the client that the outcome of the request is unknown. */
   void abandon(long number, Optional<NodeId> leader) {
-    pending.answer(number, asked -> asked.abandoned(leader, rules));
+    pending.answer(number, waiting -> waiting.abandonedResponse(leader, rules));
   }
 
   /** Answers an operator whose request was carried out, with the cluster's current state. */
   void confirm(long number) {
-    RaftCore.Status now = core.status();
-    ClusterView cluster = new ClusterView(now.leader(), now.term(), now.membership());
+    RaftCore.Status status = core.status();
+    ClusterView cluster = new ClusterView(status.leader(), status.term(), status.membership());
     answer(number, id -> new ClientResponse.Administered(id, cluster));
   }
 }

@@ -6,24 +6,26 @@ package minos.node.replica;
  * there is no leader.
  */
 final class ClusterClock {
-  private final int pace;
-  private long aheadNanos;
+  private final int speedFactor;
+  private long offsetNanos;
 
   /**
-   * @param pace how many times faster it runs than the server's clock
+   * Creates a clock that starts at 0.
+   *
+   * @param speedFactor how many times faster it runs than the server's clock
    */
-  ClusterClock(long nowNanos, int pace) {
-    this.pace = pace;
-    this.aheadNanos = -nowNanos * pace;
+  ClusterClock(long nowNanos, int speedFactor) {
+    this.speedFactor = speedFactor;
+    this.offsetNanos = -nowNanos * speedFactor;
   }
 
   /** Converts a time of this server's clock to the cluster's time. */
   long at(long nowNanos) {
-    return nowNanos * pace + aheadNanos;
+    return nowNanos * speedFactor + offsetNanos;
   }
 
   /** Adopts the time stamp of a command in the log. */
-  void learn(long timeNanos, long nowNanos) {
-    aheadNanos = Math.max(aheadNanos, timeNanos - nowNanos * pace);
+  void advanceTo(long timeNanos, long nowNanos) {
+    offsetNanos = Math.max(offsetNanos, timeNanos - nowNanos * speedFactor);
   }
 }

@@ -8,8 +8,8 @@ import minos.raft.Entry;
 import minos.raft.RaftCore;
 
 /**
- * The subscribers that wait for newly committed entries. Each asks for entries from an index on,
- * and is answered once there are any; so none gets more than it can take.
+ * The subscribers that wait for newly committed entries. Each requests entries from an index on,
+ * and gets one response once there are any, so no subscriber receives more than it can handle.
  */
 public final class CommitWatchers {
   /** The maximum size of the entries in one answer, unless a single entry is larger. */
@@ -27,18 +27,20 @@ public final class CommitWatchers {
   }
 
   /**
-   * @param from index of the first entry wanted
+   * Registers a watcher, or calls it at once if the entries are available.
+   *
+   * @param from the index of the first entry wanted
    * @param answer called once, unless removed before; must not block
    */
   public void add(long from, Consumer<News> answer) {
     if (isDue(from)) {
-      answer.accept(news(from));
+      answer.accept(resultFrom(from));
     } else {
       waiting.add(new Watcher(from, answer));
     }
   }
 
-  public void forget(Consumer<News> answer) {
+  public void remove(Consumer<News> answer) {
     waiting.removeIf(watcher -> watcher.answer().equals(answer));
   }
 
@@ -50,29 +52,29 @@ public final class CommitWatchers {
   /** Called when the state machine has applied all entries up to this index. */
   void onApplied(long index) {
     applied = index;
-    answer();
+    notifyWatchers();
   }
 
   /** Sends entries to all subscribers that wait for them. */
-  void answer() {
+  void notifyWatchers() {
     if (!waiting.isEmpty()) {
       waiting.removeIf(watcher -> {
         boolean due = isDue(watcher.from());
         if (due) {
-          watcher.answer().accept(news(watcher.from()));
+          watcher.answer().accept(resultFrom(watcher.from()));
         }
         return due;
       });
     }
   }
 
-  private News news(long from) {
+  private News resultFrom(long from) {
     long first = core.firstIndex();
     if (from < first) {
       return new News.Compacted(first);
     }
     List<Entry> entries = core.entries(from, MAX_BYTES);
-    int known = (int) Math.min(entries.size(), applied - from + 1);
-    return new News.Entries(entries.subList(0, known));
+    int appliedCount = (int) Math.min(entries.size(), applied - from + 1);
+    return new News.Entries(entries.subList(0, appliedCount));
   }
 }

@@ -13,14 +13,14 @@ final class MessagesAwaitingDisk {
 
   private final BiConsumer<NodeId, Message> network;
   private final ArrayDeque<Effect.Send> held = new ArrayDeque<>();
-  private long persisted;
+  private long lastDurableWrite;
 
   MessagesAwaitingDisk(BiConsumer<NodeId, Message> network) {
     this.network = network;
   }
 
   void send(Effect.Send send) {
-    if (send.afterWrite() <= persisted) {
+    if (send.afterWrite() <= lastDurableWrite) {
       network.accept(send.to(), send.message());
     } else if (held.size() < MAX_HELD) {
       held.add(send);
@@ -33,16 +33,16 @@ final class MessagesAwaitingDisk {
    * @return whether this is a higher number than before
    */
   boolean release(long write) {
-    if (write <= persisted) {
+    if (write <= lastDurableWrite) {
       return false;
     }
-    persisted = write;
+    lastDurableWrite = write;
     held.removeIf(send -> {
-      boolean free = send.afterWrite() <= persisted;
-      if (free) {
+      boolean isDurable = send.afterWrite() <= lastDurableWrite;
+      if (isDurable) {
         network.accept(send.to(), send.message());
       }
-      return free;
+      return isDurable;
     });
     return true;
   }

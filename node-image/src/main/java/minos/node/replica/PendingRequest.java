@@ -11,21 +11,21 @@ import minos.raft.RaftRules;
 /**
  * A client's request that is not answered yet.
  *
- * @param foreseen the predicted reply, used only by flawed rules
+ * @param predictedReply the predicted reply, used only by flawed rules
  */
 record PendingRequest(
-    ClientRequest request, Consumer<ClientResponse> answer, Optional<Reply> foreseen) {
+    ClientRequest request, Consumer<ClientResponse> answer, Optional<Reply> predictedReply) {
 
-  ClientResponse answered(Reply reply, RaftRules rules) {
+  ClientResponse successResponse(Reply reply, RaftRules rules) {
     Reply given =
-        foreseen
+        predictedReply
             .filter(other -> !other.equals(reply) && !rules.answersWhatWasExecuted())
             .orElse(reply);
     return new ClientResponse.Answered(request.id(), given);
   }
 
-  ClientResponse abandoned(Optional<NodeId> leader, RaftRules rules) {
-    return foreseen
+  ClientResponse abandonedResponse(Optional<NodeId> leader, RaftRules rules) {
+    return predictedReply
         .filter(reply -> rules.reportsSuccessWhenDeposed())
         .<ClientResponse>map(reply -> new ClientResponse.Answered(request.id(), reply))
         .orElseGet(() -> new ClientResponse.Indeterminate(request.id(), leader));

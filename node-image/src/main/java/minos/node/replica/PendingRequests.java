@@ -28,6 +28,8 @@ final class PendingRequests {
   }
 
   /**
+   * Removes a request and sends its response.
+   *
    * @throws IllegalStateException if the request has already been answered
    */
   void answer(long number, Function<PendingRequest, ClientResponse> response) {

@@ -24,8 +24,8 @@ import minos.raft.SnapshotMetadata;
  */
 public final class QueuedSnapshotOperations {
   /**
-   * The number of bytes after which a snapshot is fsynced: a larger fsync would delay those of the
-   * log on the same disk.
+   * The number of bytes after which a snapshot is fsynced: a larger fsync would delay the log's
+   * fsyncs on the same disk.
    */
   private static final long FSYNC_EVERY_BYTES = 1 << 20;
 
@@ -36,35 +36,39 @@ public final class QueuedSnapshotOperations {
 
   private final SnapshotStore store;
   private final RaftRules rules;
-  private final Consumer<Step> steps;
+  private final Consumer<Step> diskExecutor;
   private final BiConsumer<NodeId, Message> send;
-  private final Consumer<Consumer<Replica>> tell;
-  private Optional<SnapshotMetadata> taking = Optional.empty();
+  private final Consumer<Consumer<Replica>> replicaExecutor;
+  private Optional<SnapshotMetadata> snapshotInProgress = Optional.empty();
   private long bytesSinceFsync;
 
   /**
-   * @param steps carries out each step, in order; only a few wait at a time
-   * @param send sends a message, best effort; called in a step
-   * @param tell runs a task on the replica's thread, soon and certainly; called in a step
+   * Creates the queue for a snapshot store.
+   *
+   * @param diskExecutor runs the steps in order; only a few wait at a time
+   * @param send sends a message, best effort; called from a step
+   * @param replicaExecutor runs a task on the replica's thread soon, and never drops it; called
+   *     from a step
    */
   public QueuedSnapshotOperations(
       SnapshotStore store,
       RaftRules rules,
-      Consumer<Step> steps,
+      Consumer<Step> diskExecutor,
       BiConsumer<NodeId, Message> send,
-      Consumer<Consumer<Replica>> tell) {
+      Consumer<Consumer<Replica>> replicaExecutor) {
     this.store = store;
     this.rules = rules;
-    this.steps = steps;
+    this.diskExecutor = diskExecutor;
     this.send = send;
-    this.tell = tell;
+    this.replicaExecutor = replicaExecutor;
   }
 
   /**
    * Restores the state machine of the newest snapshot; returns an empty one if there is no
    * snapshot.
    */
-  public static StateMachine machineOf(SnapshotStore store, RaftRules rules) throws IOException {
+  public static StateMachine restoreNewest(SnapshotStore store, RaftRules rules)
+      throws IOException {
     return store.newest().isPresent()
         ? restore(store.newest().get(), rules)
         : new StateMachine(rules);
@@ -74,14 +78,15 @@ public final class QueuedSnapshotOperations {
    * Queues a step of writing the server's own snapshot, and cancels the snapshot if it cannot be
    * written.
    */
-  private void take(Step step) {
-    steps.accept(() -> {
+  private void queueWriteStep(Step step) {
+    diskExecutor.accept(() -> {
       try {
         step.run();
       } catch (SnapshotWriteException e) {
-        SnapshotMetadata mark = taking.orElseThrow();
+        SnapshotMetadata metadata = snapshotInProgress.orElseThrow();
         store.abandon();
-        tell.accept(replica -> replica.onSnapshotEvent(new Event.SnapshotGivenUp(mark, why(e))));
+        replicaExecutor.accept(
+            replica -> replica.onSnapshotEvent(new Event.SnapshotGivenUp(metadata, why(e))));
       }
     });
   }
@@ -94,25 +99,25 @@ public final class QueuedSnapshotOperations {
    * Begins a snapshot of this server's state, and cancels an unfinished one; calls {@link
    * Replica#continueSnapshot} when the disk is ready for the first piece.
    */
-  public void begin(SnapshotMetadata mark) {
-    take(() -> {
-      taking = Optional.of(mark);
+  public void begin(SnapshotMetadata metadata) {
+    queueWriteStep(() -> {
+      snapshotInProgress = Optional.of(metadata);
       bytesSinceFsync = 0;
-      store.begin(mark);
-      tell.accept(Replica::continueSnapshot);
+      store.begin(metadata);
+      replicaExecutor.accept(Replica::continueSnapshot);
     });
   }
 
   /** Writes the next piece; then calls {@link Replica#continueSnapshot}. */
   public void append(byte[] piece) {
-    take(() -> {
+    queueWriteStep(() -> {
       store.append(piece);
       bytesSinceFsync += piece.length;
       if (bytesSinceFsync >= FSYNC_EVERY_BYTES) {
         store.fsync();
         bytesSinceFsync = 0;
       }
-      tell.accept(Replica::continueSnapshot);
+      replicaExecutor.accept(Replica::continueSnapshot);
     });
   }
 
@@ -121,81 +126,84 @@ public final class QueuedSnapshotOperations {
    * or an earlier call reports {@link Event.SnapshotGivenUp}.
    */
   public void finish() {
-    take(() -> {
-      SnapshotMetadata mark = store.finish();
+    queueWriteStep(() -> {
+      SnapshotMetadata metadata = store.finish();
       long bytes = store.newest().map(SnapshotFile::size).orElse(0L);
-      tell.accept(replica -> replica.onSnapshotEvent(new Event.SnapshotTaken(mark, bytes)));
+      replicaExecutor.accept(
+          replica -> replica.onSnapshotEvent(new Event.SnapshotTaken(metadata, bytes)));
     });
   }
 
   /** Discards an unfinished snapshot. */
   public void abandon() {
-    steps.accept(store::abandon);
+    diskExecutor.accept(store::abandon);
   }
 
   /** Reads a chunk and sends it; does nothing if the snapshot no longer exists. */
-  public void send(Effect.SendChunk wanted) {
-    steps.accept(() -> {
-      if (store.newest().isPresent() && store.newest().get().mark().equals(wanted.mark())) {
+  public void sendChunk(Effect.SendChunk effect) {
+    diskExecutor.accept(() -> {
+      if (store.newest().isPresent() && store.newest().get().metadata().equals(effect.mark())) {
         SnapshotFile file = store.newest().get();
-        if (wanted.offset() == 0) {
+        if (effect.offset() == 0) {
           file.verify(); // followers would reject a damaged snapshot again and again
         }
-        send.accept(wanted.to(), request(wanted, file));
+        send.accept(effect.to(), request(effect, file));
       }
     });
   }
 
   /** The message with the requested chunk. */
-  private static Message request(Effect.SendChunk wanted, SnapshotFile file) throws IOException {
-    Payload bytes = new Payload(file.read(wanted.offset(), wanted.maxBytes()));
-    boolean last = wanted.offset() + bytes.size() >= file.size();
+  private static Message request(Effect.SendChunk effect, SnapshotFile file) throws IOException {
+    Payload bytes = new Payload(file.read(effect.offset(), effect.maxBytes()));
+    boolean last = effect.offset() + bytes.size() >= file.size();
     return new Message.InstallRequest(
-        wanted.term(),
-        wanted.mark(),
-        SnapshotChunk.of(wanted.offset(), bytes, last),
-        wanted.round());
+        effect.term(),
+        effect.mark(),
+        SnapshotChunk.of(effect.offset(), bytes, last),
+        effect.round());
   }
 
   /**
    * Stores a chunk; reports {@link Event.ChunkStored}, {@link Event.SnapshotReceived}, or {@link
    * Event.ChunksLost} if it cannot be written.
    */
-  public void store(Effect.StoreChunk effect) {
-    steps.accept(() -> {
-      SnapshotMetadata mark = effect.mark();
+  public void storeChunk(Effect.StoreChunk effect) {
+    diskExecutor.accept(() -> {
+      SnapshotMetadata metadata = effect.mark();
       try {
-        Event.OfSnapshot stored = store(mark, effect.chunk());
-        tell.accept(replica -> replica.onSnapshotEvent(stored));
+        Event.OfSnapshot stored = storeChunk(metadata, effect.chunk());
+        replicaExecutor.accept(replica -> replica.onSnapshotEvent(stored));
       } catch (SnapshotWriteException e) {
-        tell.accept(replica -> replica.onSnapshotEvent(new Event.ChunksLost(mark.last(), why(e))));
+        replicaExecutor.accept(
+            replica -> replica.onSnapshotEvent(new Event.ChunksLost(metadata.last(), why(e))));
       }
     });
   }
 
-  private Event.OfSnapshot store(SnapshotMetadata mark, SnapshotChunk chunk) throws IOException {
+  private Event.OfSnapshot storeChunk(SnapshotMetadata metadata, SnapshotChunk chunk)
+      throws IOException {
     long next = store.receive(chunk.offset(), chunk.bytes().bytes());
     if (next != chunk.end() || !chunk.last()) {
-      return new Event.ChunkStored(mark.last(), next);
+      return new Event.ChunkStored(metadata.last(), next);
     }
-    return store.finishReceived(mark)
-        ? new Event.SnapshotReceived(mark, next)
-        : new Event.ChunkStored(mark.last(), 0);
+    return store.finishReceived(metadata)
+        ? new Event.SnapshotReceived(metadata, next)
+        : new Event.ChunkStored(metadata.last(), 0);
   }
 
-  /** Loads the state machine of a durable snapshot; then calls {@link Replica#loaded}. */
-  public void load(SnapshotMetadata mark) {
-    steps.accept(() -> {
-      if (store.newest().isPresent() && store.newest().get().mark().equals(mark)) {
+  /** Loads the state machine of a durable snapshot; then calls {@link Replica#onSnapshotLoaded}. */
+  public void load(SnapshotMetadata metadata) {
+    diskExecutor.accept(() -> {
+      if (store.newest().isPresent() && store.newest().get().metadata().equals(metadata)) {
         StateMachine machine = restore(store.newest().get(), rules);
-        tell.accept(replica -> replica.loaded(mark, machine));
+        replicaExecutor.accept(replica -> replica.onSnapshotLoaded(metadata, machine));
       }
     });
   }
 
   private static StateMachine restore(SnapshotFile file, RaftRules rules) throws IOException {
-    SnapshotDecoder restoring = new SnapshotDecoder(rules);
-    file.readState(restoring::add);
-    return restoring.machine();
+    SnapshotDecoder decoder = new SnapshotDecoder(rules);
+    file.readState(decoder::add);
+    return decoder.machine();
   }
 }

@@ -45,24 +45,26 @@ public final class Replica {
   private final CommitWatchers watchers;
   private final ClientRequestHandler requests;
   private final MessagesAwaitingDisk messages;
-  private final List<Event> gathered = new ArrayList<>();
-  private boolean gathers;
-  private DiskSpace diskSpaceChanged = DiskSpace.ENOUGH;
+  private final List<Event> batchedEvents = new ArrayList<>();
+  private boolean isBatching;
+  private DiskSpace diskSpace = DiskSpace.ENOUGH;
   private long nowNanos;
 
   /**
+   * Creates a replica.
+   *
    * @param core restored from the disk, without any steps yet
-   * @param machine the state of the core's snapshot; empty without one
+   * @param machine the state in the core's snapshot; empty if there is no snapshot
    */
-  public Replica(RaftCore core, StateMachine machine, ReplicaEnvironment outside) {
+  public Replica(RaftCore core, StateMachine machine, ReplicaEnvironment host) {
     this.core = core;
-    this.environment = outside;
-    this.listener = outside.listener();
-    this.snapshot = new SnapshotInProgress(outside, listener);
-    this.messages = new MessagesAwaitingDisk(outside::send);
+    this.environment = host;
+    this.listener = host.listener();
+    this.snapshot = new SnapshotInProgress(host, listener);
+    this.messages = new MessagesAwaitingDisk(host::send);
     this.nowNanos = core.nowNanos();
-    ClusterClock clusterClock = new ClusterClock(nowNanos, outside.pace());
-    clusterClock.learn(machine.timeNanos(), nowNanos);
+    ClusterClock clusterClock = new ClusterClock(nowNanos, host.sessionClockSpeed());
+    clusterClock.advanceTo(machine.timeNanos(), nowNanos);
     RaftCore.Status status = core.status();
     this.state =
         new AppliedState(
@@ -76,18 +78,18 @@ public final class Replica {
    * need only one write, and one message to each peer.
    */
   public void batch(Runnable calls) {
-    gathers = true;
+    isBatching = true;
     calls.run();
-    gathers = false;
-    gathered.forEach(listener::beforeEvent);
-    core.step(gathered, this::carryOut);
-    gathered.forEach(listener::afterEvent);
-    gathered.clear();
+    isBatching = false;
+    batchedEvents.forEach(listener::beforeEvent);
+    core.step(batchedEvents, this::carryOut);
+    batchedEvents.forEach(listener::afterEvent);
+    batchedEvents.clear();
   }
 
   private void step(Event event) {
-    if (gathers) {
-      gathered.add(event);
+    if (isBatching) {
+      batchedEvents.add(event);
     } else {
       listener.beforeEvent(event);
       core.step(event, this::carryOut);
@@ -107,7 +109,10 @@ public final class Replica {
   }
 
   /**
-   * @param incarnation that the sender claims; {@link Member#UNKNOWN} if nobody checks it
+   * Handles a message from a peer.
+   *
+   * @param incarnation the incarnation that the sender claims; {@link Member#UNKNOWN} if it is not
+   *     checked
    */
   public void received(NodeId from, long incarnation, Message message) {
     step(new Event.Received(from, incarnation, message));
@@ -121,11 +126,11 @@ public final class Replica {
   }
 
   /** Called when the amount of free disk space has changed. */
-  public void diskSpaceChanged(DiskSpace now) {
-    if (now != diskSpaceChanged) {
-      diskSpaceChanged = now;
-      step(new Event.SpaceChanged(now));
-      listener.spaceChanged(now);
+  public void diskSpaceChanged(DiskSpace space) {
+    if (space != diskSpace) {
+      diskSpace = space;
+      step(new Event.SpaceChanged(space));
+      listener.spaceChanged(space);
     }
   }
 
@@ -135,7 +140,7 @@ public final class Replica {
    * @param answer called exactly once, unless the process ends before; must not block
    */
   public void request(ClientRequest request, Consumer<ClientResponse> answer) {
-    requests.take(request, answer, nowNanos).ifPresent(this::step);
+    requests.accept(request, answer, nowNanos).ifPresent(this::step);
   }
 
   /** The number of pending requests. */
@@ -170,23 +175,23 @@ public final class Replica {
 
   /** Writes the next piece of the snapshot in progress, if there is one. */
   public void continueSnapshot() {
-    snapshot.slice();
+    snapshot.writeNextPiece();
   }
 
-  public boolean takesSnapshot() {
+  public boolean isTakingSnapshot() {
     return snapshot.isUnderWay();
   }
 
   /** Called when an operation on a snapshot has ended. */
   public void onSnapshotEvent(Event.OfSnapshot event) {
     step(event);
-    snapshot.heard(event);
+    snapshot.onSnapshotEvent(event);
   }
 
   /** Uses a loaded snapshot, unless a newer one was requested meanwhile. */
-  public void loaded(SnapshotMetadata mark, StateMachine restored) {
-    if (state.isReplacedBy(mark, restored, nowNanos)) {
-      listener.snapshotInstalled(mark.last());
+  public void onSnapshotLoaded(SnapshotMetadata metadata, StateMachine restored) {
+    if (state.tryInstall(metadata, restored, nowNanos)) {
+      listener.snapshotInstalled(metadata.last());
       catchUp();
     }
   }
@@ -243,8 +248,8 @@ public final class Replica {
       case Effect.Apply apply -> apply(apply);
       case Effect.TakeSnapshot take -> snapshot.begin(take.mark(), state.machine());
       case Effect.LoadSnapshot load -> load(load.mark());
-      case Effect.SendChunk chunk -> environment.snapshots().send(chunk);
-      case Effect.StoreChunk chunk -> environment.snapshots().store(chunk);
+      case Effect.SendChunk chunk -> environment.snapshots().sendChunk(chunk);
+      case Effect.StoreChunk chunk -> environment.snapshots().storeChunk(chunk);
       case Effect.Compact compact -> environment.compact(compact.upTo());
       case Effect.ResetLog reset -> environment.resetLog(reset.at());
       case Effect.ServeRead read -> requests.read(read, isMachineFree());
@@ -261,20 +266,20 @@ public final class Replica {
     }
   }
 
-  private void load(SnapshotMetadata mark) {
+  private void load(SnapshotMetadata metadata) {
     snapshot.abandon();
     postponed.clear();
-    state.awaits(mark);
-    environment.snapshots().load(mark);
-    watchers.answer();
+    state.beginLoading(metadata);
+    environment.snapshots().load(metadata);
+    watchers.notifyWatchers();
   }
 
   private void apply(Effect.Apply apply) {
     Optional<Reply> result = state.apply(apply.entry(), nowNanos);
     result.ifPresent(
-        reply -> apply.request().ifPresent(number -> requests.executed(number, reply)));
+        reply -> apply.request().ifPresent(number -> requests.onExecuted(number, reply)));
     listener.applied(apply.entry(), result);
-    state.machine().takeExpiredSessions().forEach(listener::sessionExpired);
+    state.machine().drainExpiredSessions().forEach(listener::sessionExpired);
     serveReads();
   }
 

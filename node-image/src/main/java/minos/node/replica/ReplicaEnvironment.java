@@ -34,7 +34,7 @@ public interface ReplicaEnvironment {
   ReplicaListener listener();
 
   /** The factor by which sessions expire faster than in real time; for tests. */
-  default int pace() {
+  default int sessionClockSpeed() {
     return 1;
   }
 

@@ -28,7 +28,7 @@ public interface ReplicaListener {
   /**
    * Called when an entry was applied.
    *
-   * @param reply to its command, if it holds one
+   * @param reply the reply to the entry's command; empty if it has no command
    */
   default void applied(Entry entry, Optional<Reply> reply) {}
 

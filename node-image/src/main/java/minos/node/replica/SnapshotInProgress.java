@@ -14,62 +14,62 @@ final class SnapshotInProgress {
 
   private final ReplicaEnvironment environment;
   private final ReplicaListener listener;
-  private Optional<SnapshotEncoder> copy = Optional.empty();
-  private Optional<SnapshotMetadata> mark = Optional.empty();
+  private Optional<SnapshotEncoder> encoder = Optional.empty();
+  private Optional<SnapshotMetadata> metadata = Optional.empty();
 
   /**
    * The leader's snapshot whose failure was reported last, so that repeated attempts are not
    * reported again.
    */
-  private Optional<EntryId> lost = Optional.empty();
+  private Optional<EntryId> lastReportedFailure = Optional.empty();
 
   SnapshotInProgress(ReplicaEnvironment environment, ReplicaListener listener) {
     this.environment = environment;
     this.listener = listener;
   }
 
-  void begin(SnapshotMetadata of, StateMachine machine) {
-    environment.snapshots().begin(of);
-    mark = Optional.of(of);
-    copy = Optional.of(machine.beginSnapshot());
+  void begin(SnapshotMetadata snapshot, StateMachine machine) {
+    environment.snapshots().begin(snapshot);
+    metadata = Optional.of(snapshot);
+    encoder = Optional.of(machine.beginSnapshot());
   }
 
-  void slice() {
-    copy.ifPresent(taken ->
-        taken
+  void writeNextPiece() {
+    encoder.ifPresent(activeEncoder ->
+        activeEncoder
             .next(SLICE_BYTES)
             .ifPresentOrElse(
                 environment.snapshots()::append,
                 () -> {
-                  copy = Optional.empty();
+                  encoder = Optional.empty();
                   environment.snapshots().finish();
                 }));
   }
 
   boolean isUnderWay() {
-    return copy.isPresent();
+    return encoder.isPresent();
   }
 
   void abandon() {
-    if (copy.isPresent()) {
-      end();
+    if (encoder.isPresent()) {
+      discardEncoder();
       environment.snapshots().abandon();
     }
   }
 
   /** Called when an operation on this or another snapshot has ended. */
-  void heard(Event.OfSnapshot event) {
+  void onSnapshotEvent(Event.OfSnapshot event) {
     switch (event) {
       case Event.SnapshotTaken taken -> listener.snapshotTaken(taken.mark().last());
-      case Event.SnapshotGivenUp(SnapshotMetadata of, String why) -> {
-        if (mark.equals(Optional.of(of))) {
-          end();
+      case Event.SnapshotGivenUp(SnapshotMetadata snapshot, String why) -> {
+        if (metadata.equals(Optional.of(snapshot))) {
+          discardEncoder();
         }
-        listener.snapshotGivenUp(of.last(), why);
+        listener.snapshotGivenUp(snapshot.last(), why);
       }
       case Event.ChunksLost(EntryId last, String why) -> {
-        if (!lost.equals(Optional.of(last))) {
-          lost = Optional.of(last);
+        if (!lastReportedFailure.equals(Optional.of(last))) {
+          lastReportedFailure = Optional.of(last);
           listener.snapshotGivenUp(last, why);
         }
       }
@@ -78,8 +78,8 @@ final class SnapshotInProgress {
     }
   }
 
-  private void end() {
-    copy.ifPresent(SnapshotEncoder::end);
-    copy = Optional.empty();
+  private void discardEncoder() {
+    encoder.ifPresent(SnapshotEncoder::abort);
+    encoder = Optional.empty();
   }
 }

@@ -6,32 +6,36 @@ import minos.disk.Disk;
 
 /**
  * Moves the damaged part of a log to other files, so that the server can continue with the rest.
- * The lost entries may have been acknowledged, so it first records in the ballot file in which term
- * this was found; see {@link minos.raft.StorageRules#mayVoteWith}. It also increases the term, so
- * that a leader that counts on the lost entries notices.
+ * The lost entries may have been acknowledged, so it first records in the ballot file the term in
+ * which the damage was found; see {@link minos.raft.StorageRules#mayVoteWith}. It also increases
+ * the term, so that a leader that relies on the lost entries notices.
  *
- * <p>If power fails in between, the next start finds the damage again or takes it for a torn write;
- * the record is there in both cases.
+ * <p>If power fails midway, the next start finds the damage again or treats it as a torn write; the
+ * record survives in both cases.
  */
 record DamagedLogQuarantine(Disk disk, TermAndVoteFile ballots) {
   private static final int PIECE_BYTES = 1 << 20;
 
   /**
-   * @return prefix of the new names of the damaged files
+   * Quarantines everything after the intact part of the log.
+   *
+   * @return the prefix of the new names of the damaged files
    */
-  String putAside(LogReader.Outcome read, SortedMap<Long, String> names) throws IOException {
-    long last = read.headers().isEmpty() ? 0 : read.headers().getLast().number();
+  String quarantine(LogReader.Outcome scanResult, SortedMap<Long, String> names)
+      throws IOException {
+    long last = scanResult.headers().isEmpty() ? 0 : scanResult.headers().getLast().number();
     long oldest = ballots.latest().extent().oldest();
     String prefix =
-        ballots.noteDamage(new TermAndVoteFile.Extent(oldest, last, read.replay().batches()));
+        ballots.recordDamage(
+            new TermAndVoteFile.Extent(oldest, last, scanResult.replay().batches()));
     for (String name : names.tailMap(last + 1).reversed().values()) {
       disk.rename(name, prefix + name);
       disk.fsyncFolder();
     }
-    if (last > 0 && read.dirtyEnd() > read.goodEnd()) {
+    if (last > 0 && scanResult.dirtyEnd() > scanResult.goodEnd()) {
       String name = LogSegments.name(last);
       copy(name, prefix + name);
-      clear(name, read.goodEnd(), read.dirtyEnd());
+      zeroRange(name, scanResult.goodEnd(), scanResult.dirtyEnd());
     }
     return prefix;
   }
@@ -48,7 +52,7 @@ record DamagedLogQuarantine(Disk disk, TermAndVoteFile ballots) {
   }
 
   /** Overwrites a part of a segment with zeros, durably. */
-  void clear(String name, long from, long to) throws IOException {
+  void zeroRange(String name, long from, long to) throws IOException {
     try (Disk.File file = disk.open(name)) {
       for (long at = from; at < to; at += PIECE_BYTES) {
         file.write(at, new byte[(int) Math.min(PIECE_BYTES, to - at)]);

@@ -24,7 +24,7 @@ import minos.raft.TermAndVote;
  * trailer.
  *
  * <p>{@link #stage} any number of writes, then {@link #commit} them as one batch. Only one thread
- * may use a log, except for {@link #prepare}.
+ * may use a log, except for {@link #preallocate}.
  */
 public final class DurableLog implements AutoCloseable {
   /** The maximum length of a server's name in UTF-8; the headers of all files contain it. */
@@ -43,7 +43,7 @@ public final class DurableLog implements AutoCloseable {
   private final List<LogRecord> staged = new ArrayList<>();
   private Optional<TermAndVote> stagedBallot = Optional.empty();
   private final SegmentManifest manifest;
-  private final SegmentAppender open;
+  private final SegmentAppender appender;
   private boolean failed;
 
   /**
@@ -64,15 +64,15 @@ public final class DurableLog implements AutoCloseable {
     this.ballots = found.ballots();
     LogRebuilder replay = found.replay();
     this.base = replay.base();
-    this.recovered = Optional.of(durable(List.copyOf(replay.entries())));
+    this.recovered = Optional.of(recoveredState(List.copyOf(replay.entries())));
     this.manifest = new SegmentManifest(found.headers(), replay);
-    this.open =
+    this.appender =
         new SegmentAppender(
             Math.min(MAX_BUFFER_BYTES, settings.segmentBytes()),
             found.file(),
             found.file().size(),
             found.end(),
-            replay.batchesChain());
+            replay.lastBatchChecksum());
   }
 
   /**
@@ -94,14 +94,14 @@ public final class DurableLog implements AutoCloseable {
    * entries in memory.
    */
   public RecoveredState recovered() {
-    RecoveredState told =
+    RecoveredState state =
         recovered.orElseThrow(
             () -> new InvariantViolationException("the recovered log can be read only once"));
     recovered = Optional.empty();
-    return told;
+    return state;
   }
 
-  private RecoveredState durable(List<Entry> entries) {
+  private RecoveredState recoveredState(List<Entry> entries) {
     TermAndVoteFile.Slot slot = ballots.latest();
     return new RecoveredState(slot.ballot(), Optional.empty(), entries, slot.damagedIn());
   }
@@ -116,7 +116,7 @@ public final class DurableLog implements AutoCloseable {
   /** Adds a write to the next batch. */
   public void stage(Effect.Write write) {
     write.ballot().ifPresent(ballot -> stagedBallot = Optional.of(ballot));
-    write.truncateFrom().ifPresent(index -> staged.add(LogRecord.cut(index)));
+    write.truncateFrom().ifPresent(index -> staged.add(LogRecord.truncation(index)));
     write.append().forEach(entry -> staged.add(LogRecord.of(entry)));
   }
 
@@ -159,7 +159,7 @@ public final class DurableLog implements AutoCloseable {
   }
 
   /** Records in the {@link TermAndVoteFile} which segments are in use. */
-  private void noteExtent() throws IOException {
+  private void persistExtent() throws IOException {
     TermAndVoteFile.Slot slot = ballots.latest();
     ballots.write(slot.next(slot.ballot(), manifest.extent()));
   }
@@ -169,7 +169,7 @@ public final class DurableLog implements AutoCloseable {
       return;
     }
     try {
-      open.fsync();
+      appender.fsync();
     } catch (IOException e) {
       if (rules.stopsWhenFsyncFails()) {
         throw e;
@@ -184,15 +184,15 @@ public final class DurableLog implements AutoCloseable {
     }
     long content = staged.stream().mapToLong(LogRecord::bytes).sum();
     long bytes = content + LogRecord.BATCH_END_BYTES;
-    if (!open.takes(bytes)) {
-      beginSegment(false, manifest.last(), open.chain(), bytes);
+    if (!appender.hasSpaceFor(bytes)) {
+      beginSegment(false, manifest.last(), appender.lastChecksum(), bytes);
     }
-    staged.add(manifest.endOfBatch(open.end(), content));
+    staged.add(manifest.endOfBatch(appender.end(), content));
     for (LogRecord record : staged) {
-      open.write(record);
-      manifest.follow(record);
+      appender.write(record);
+      manifest.onAppended(record);
     }
-    open.flush();
+    appender.flush();
     staged.clear();
   }
 
@@ -200,18 +200,18 @@ public final class DurableLog implements AutoCloseable {
     return record.kind() == LogRecord.Kind.CUT || record.index() <= manifest.last().index();
   }
 
-  private void beginSegment(boolean startsOver, EntryId newBase, int newChain, long room)
+  private void beginSegment(boolean startsOver, EntryId newBase, int newChain, long requiredBytes)
       throws IOException {
     SegmentHeader next = manifest.next(startsOver, newBase, newChain);
-    open.close();
-    Disk.File file = segments.make(next, room);
+    appender.close();
+    Disk.File file = segments.createSegment(next, requiredBytes);
     manifest.add(next);
-    open.goOnIn(file, file.size(), newChain);
+    appender.continueIn(file, file.size(), newChain);
   }
 
   // The next segment
 
-  /** Whether {@link #prepare} has something to do. */
+  /** Whether {@link #preallocate} has something to do. */
   public boolean wantsSpare() {
     return !segments.isSpareReady();
   }
@@ -221,19 +221,20 @@ public final class DurableLog implements AutoCloseable {
     if (!segments.isFull()) {
       return DiskSpace.ENOUGH;
     }
-    return open.isNearlyFull() ? DiskSpace.NONE : DiskSpace.LOW;
+    return appender.isNearlyFull() ? DiskSpace.NONE : DiskSpace.LOW;
   }
 
   /**
    * Allocates the next segment in advance, which may take long; another thread may call this during
    * {@link #commit}.
    *
-   * @param between runs between pieces of the work, so that the disk can serve others
-   * @return why there is no space for it, if so; the log can then fill the current segment
+   * @param betweenPieces runs between pieces of the work, so that the disk can serve other writes
+   * @return the reason if there is no space for the segment; the log can still fill the current
+   *     segment
    * @throws IOException if an fsync fails; do not try again
    */
-  public Optional<String> prepare(Runnable between) throws IOException {
-    return segments.prepare(between);
+  public Optional<String> preallocate(Runnable betweenPieces) throws IOException {
+    return segments.preallocate(betweenPieces);
   }
 
   // Removing segments
@@ -251,7 +252,7 @@ public final class DurableLog implements AutoCloseable {
   /** Removes segments, after recording that they are no longer in use. */
   private void drop(List<SegmentHeader> covered) throws IOException {
     if (!covered.isEmpty()) {
-      noteExtent();
+      persistExtent();
       for (SegmentHeader each : covered) {
         segments.drop(each.number());
       }
@@ -271,8 +272,8 @@ public final class DurableLog implements AutoCloseable {
   }
 
   /**
-   * Begins a new segment that can be read without the earlier ones, and returns these, which are no
-   * longer in use.
+   * Begins a new segment that can be read on its own, and returns the earlier segments, which are
+   * no longer in use.
    */
   private List<SegmentHeader> startOver(EntryId at) throws IOException {
     beginSegment(true, at, (int) manifest.newest().epoch(), 0);
@@ -280,35 +281,35 @@ public final class DurableLog implements AutoCloseable {
   }
 
   /**
-   * Continues after the snapshot was lost: records that acknowledged entries may be missing, and
-   * moves away log entries that are useless without it.
+   * Recovers after the snapshot was lost: records that acknowledged entries may be missing, and
+   * quarantines log entries that are useless without the snapshot.
    *
-   * @param found what this log held when it was opened
-   * @return what remains of that
+   * @param found the state that this log held when it was opened
+   * @return the part of that state that remains
    */
-  RecoveredState withoutSnapshot(RecoveredState found) throws IOException {
-    String prefix = ballots.noteDamage(manifest.extent());
+  RecoveredState recoverWithoutSnapshot(RecoveredState found) throws IOException {
+    String prefix = ballots.recordDamage(manifest.extent());
     if (base.equals(EntryId.NONE)) {
-      return durable(found.log());
+      return recoveredState(found.log());
     }
-    List<SegmentHeader> useless = startOver(EntryId.NONE);
-    noteExtent();
-    for (SegmentHeader each : useless) {
-      segments.putAside(each.number(), prefix);
+    List<SegmentHeader> obsoleteSegments = startOver(EntryId.NONE);
+    persistExtent();
+    for (SegmentHeader each : obsoleteSegments) {
+      segments.quarantine(each.number(), prefix);
     }
-    return durable(List.of());
+    return recoveredState(List.of());
   }
 
   /** Closes the log and records its end, so that the next start notices if something is missing. */
   @Override
   public void close() throws IOException {
-    try (TermAndVoteFile ended = ballots) {
+    try (TermAndVoteFile ballotFile = ballots) {
       if (!failed) {
-        noteExtent();
-        ended.fsync();
+        persistExtent();
+        ballotFile.fsync();
       }
     } finally {
-      open.close();
+      appender.close();
     }
   }
 }

@@ -33,15 +33,15 @@ public final class IdentityFile {
    * next {@link Disk#fsyncFolder}. A damaged file is replaced: with a new incarnation the server is
    * ignored by all others, which is safe.
    *
-   * @param drawn a random number for a new file
+   * @param randomNumber a random number for a new file
    */
-  public static long of(Disk disk, long drawn) throws IOException {
+  public static long readOrCreate(Disk disk, long randomNumber) throws IOException {
     try (Disk.File file = disk.open(FILE)) {
-      Optional<Long> kept = file.size() < BYTES ? Optional.empty() : decode(file.read(0, BYTES));
-      if (kept.isPresent()) {
-        return kept.get();
+      Optional<Long> stored = file.size() < BYTES ? Optional.empty() : decode(file.read(0, BYTES));
+      if (stored.isPresent()) {
+        return stored.get();
       }
-      long fresh = drawn == Member.UNKNOWN ? 1 : drawn;
+      long fresh = randomNumber == Member.UNKNOWN ? 1 : randomNumber;
       file.truncate(0);
       file.write(0, encode(fresh));
       file.fsync();
@@ -50,7 +50,9 @@ public final class IdentityFile {
   }
 
   /**
-   * @throws UnsupportedFormatException if the file is intact and of another version
+   * Checks the format version of the file.
+   *
+   * @throws UnsupportedFormatException if the file is intact but has another version
    */
   static void requireSupported(Disk.File file) throws IOException {
     if (file.size() > BYTES && file.size() <= VolatileDisk.SECTOR_BYTES) {

@@ -7,22 +7,22 @@ import java.io.IOException;
  * lost.
  */
 public final class LogCorruptedException extends IOException {
-  private final String finding;
+  private final String description;
 
   LogCorruptedException(String file, long offset, String what) {
     this(file + ": corrupted at offset " + offset + " (" + what + ")");
   }
 
-  private LogCorruptedException(String finding) {
+  private LogCorruptedException(String description) {
     super(
-        finding
+        description
             + "; restore this file from a copy, or start the server with a new name and an empty"
             + " folder");
-    this.finding = finding;
+    this.description = description;
   }
 
   /** Describes the damage and its position, without advice. */
-  String finding() {
-    return finding;
+  String description() {
+    return description;
   }
 }

@@ -19,7 +19,9 @@ final class LogReader {
   private long dirtyEnd;
 
   /**
-   * @param slot the ballot file's record of what must exist
+   * Creates a reader.
+   *
+   * @param slot the ballot file's record of which segments and batches must exist
    */
   LogReader(Disk disk, TermAndVoteFile.Slot slot, StorageRules rules) {
     this.disk = disk;
@@ -30,11 +32,11 @@ final class LogReader {
   /**
    * The readable part of the log, and the damage after it.
    *
-   * @param headers of the segments that are intact at least in part, in order
-   * @param goodEnd end of the intact part of the last segment
-   * @param dirtyEnd end of its last byte that is not zero
-   * @param damage why acknowledged entries are lost, if any are: after {@code goodEnd}, or in the
-   *     next segment
+   * @param headers the headers of the segments that are at least partly intact, in order
+   * @param goodEnd the offset at which the intact part of the last segment ends
+   * @param dirtyEnd the offset after that segment's last non-zero byte
+   * @param damage the corruption that lost acknowledged entries, if any; it lies after {@code
+   *     goodEnd}, or in the next segment
    */
   record Outcome(
       LogRebuilder replay,
@@ -44,22 +46,25 @@ final class LogReader {
       Optional<LogCorruptedException> damage) {}
 
   /**
-   * @param names of the segments, by number
+   * Reads the segments in order, up to the first damage.
+   *
+   * @param names the file names of the segments, by number
    */
   Outcome read(SortedMap<Long, String> names) throws IOException {
     try {
       for (long number = slot.extent().oldest(); number <= names.lastKey(); number++) {
-        readOne(number, LogSegments.name(number), names);
+        readSegment(number, LogSegments.name(number), names);
       }
       checkNothingIsMissing(names);
       return new Outcome(replay, headers, goodEnd, dirtyEnd, Optional.empty());
     } catch (LogCorruptedException e) {
-      replay.forgetBatch();
+      replay.discardOpenBatch();
       return new Outcome(replay, headers, goodEnd, dirtyEnd, Optional.of(e));
     }
   }
 
-  private void readOne(long number, String name, SortedMap<Long, String> names) throws IOException {
+  private void readSegment(long number, String name, SortedMap<Long, String> names)
+      throws IOException {
     if (!names.containsKey(number)) {
       throw new LogCorruptedException(name, 0, "the file is missing, but a later one exists");
     }
@@ -111,11 +116,11 @@ final class LogReader {
       replay.startAt(header);
       return header;
     }
-    Optional<String> objection = replay.objection(header);
-    if (objection.isPresent()) {
-      throw new LogCorruptedException(name, 0, objection.get());
+    Optional<String> mismatch = replay.whyNotContiguous(header);
+    if (mismatch.isPresent()) {
+      throw new LogCorruptedException(name, 0, mismatch.get());
     }
-    replay.goOnIn(header);
+    replay.continueIn(header);
     return header;
   }
 

@@ -13,34 +13,36 @@ import minos.raft.Payload;
 final class LogRebuilder {
   private EntryId base = EntryId.NONE;
   private final List<Entry> entries = new ArrayList<>();
-  private final NavigableMap<Long, Long> cuts = new TreeMap<>();
+  private final NavigableMap<Long, Long> truncations = new TreeMap<>();
   private long segment;
   private long batches;
-  private int chain;
+  private int completeChecksum;
 
   // The current batch: what it truncates, and what it then appends.
-  private long cutFrom = Long.MAX_VALUE;
+  private long truncateFrom = Long.MAX_VALUE;
   private final List<Entry> appended = new ArrayList<>();
-  private int batchChain;
+  private int recordChecksum;
 
   /** Starts the log with this segment, and forgets all earlier ones. */
   void startAt(SegmentHeader first) {
     base = first.base();
     entries.clear();
     batches = first.batches();
-    chain = first.chain();
-    goOnIn(first);
-    forgetBatch();
+    completeChecksum = first.chain();
+    continueIn(first);
+    discardOpenBatch();
   }
 
   /** Continues the log with this segment. */
-  void goOnIn(SegmentHeader next) {
+  void continueIn(SegmentHeader next) {
     segment = next.number();
   }
 
   /** Why a segment cannot follow the last one; empty if it can. */
-  Optional<String> objection(SegmentHeader next) {
-    if (next.batches() == batches && next.chain() == chain && next.base().equals(last())) {
+  Optional<String> whyNotContiguous(SegmentHeader next) {
+    if (next.batches() == batches
+        && next.chain() == completeChecksum
+        && next.base().equals(last())) {
       return Optional.empty();
     }
     return Optional.of(
@@ -49,29 +51,30 @@ final class LogRebuilder {
   }
 
   /** The checksum of the last record, which the checksum of the next one includes. */
-  int chain() {
-    return batchChain;
+  int lastRecordChecksum() {
+    return recordChecksum;
   }
 
-  void forgetBatch() {
-    cutFrom = Long.MAX_VALUE;
+  void discardOpenBatch() {
+    truncateFrom = Long.MAX_VALUE;
     appended.clear();
-    batchChain = chain;
+    recordChecksum = completeChecksum;
   }
 
   /**
    * Adds a record to the log.
    *
-   * @return why it is impossible here, if so
+   * @return the reason if the record is invalid at this position
    */
-  Optional<String> take(LogRecord.Kind kind, long term, long index, Payload payload, int checksum) {
-    batchChain = checksum;
+  Optional<String> applyRecord(
+      LogRecord.Kind kind, long term, long index, Payload payload, int checksum) {
+    recordChecksum = checksum;
     return switch (kind) {
       case NO_OP -> append(new Entry(new EntryId(term, index), Entry.Kind.NO_OP, payload));
       case COMMAND -> append(new Entry(new EntryId(term, index), Entry.Kind.COMMAND, payload));
       case MEMBERSHIP ->
           append(new Entry(new EntryId(term, index), Entry.Kind.MEMBERSHIP, payload));
-      case CUT -> cut(index);
+      case CUT -> truncate(index);
       case BATCH_END -> endBatch(term);
       case NOTHING -> Optional.of("a record of unknown kind");
     };
@@ -90,7 +93,7 @@ final class LogRebuilder {
     return Optional.empty();
   }
 
-  private Optional<String> cut(long index) {
+  private Optional<String> truncate(long index) {
     EntryId last = lastRead();
     if (index <= base.index() || index > last.index()) {
       return Optional.of(
@@ -100,7 +103,7 @@ final class LogRebuilder {
       appended.subList((int) (index - appended.getFirst().index()), appended.size()).clear();
     } else {
       appended.clear();
-      cutFrom = Math.min(cutFrom, index);
+      truncateFrom = Math.min(truncateFrom, index);
     }
     return Optional.empty();
   }
@@ -109,14 +112,14 @@ final class LogRebuilder {
     if (number != batches + 1) {
       return Optional.of("batch " + number + " where " + (batches + 1) + " is expected");
     }
-    if (cutFrom != Long.MAX_VALUE) {
-      entries.subList(position(cutFrom), entries.size()).clear();
-      cuts.merge(segment, cutFrom, Math::min);
+    if (truncateFrom != Long.MAX_VALUE) {
+      entries.subList(position(truncateFrom), entries.size()).clear();
+      truncations.merge(segment, truncateFrom, Math::min);
     }
     entries.addAll(appended);
     batches = number;
-    chain = batchChain;
-    forgetBatch();
+    completeChecksum = recordChecksum;
+    discardOpenBatch();
     return Optional.empty();
   }
 
@@ -125,7 +128,7 @@ final class LogRebuilder {
     if (!appended.isEmpty()) {
       return appended.getLast().id();
     }
-    return cutFrom == Long.MAX_VALUE ? last() : idAt(cutFrom - 1);
+    return truncateFrom == Long.MAX_VALUE ? last() : idAt(truncateFrom - 1);
   }
 
   private int position(long index) {
@@ -150,8 +153,8 @@ final class LogRebuilder {
   }
 
   /** The lowest index that each segment truncates, by the number of the segment. */
-  NavigableMap<Long, Long> cuts() {
-    return cuts;
+  NavigableMap<Long, Long> truncations() {
+    return truncations;
   }
 
   long batches() {
@@ -159,7 +162,7 @@ final class LogRebuilder {
   }
 
   /** The checksum of the last record of the last complete batch. */
-  int batchesChain() {
-    return chain;
+  int lastBatchChecksum() {
+    return completeChecksum;
   }
 }

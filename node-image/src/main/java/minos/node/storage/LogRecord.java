@@ -8,10 +8,10 @@ import minos.raft.Entry;
 /**
  * A record of a log segment: length of the payload (4 bytes), CRC32C (4), term and kind (8), index
  * (8), then the payload, padded with zeros to a multiple of 8 bytes. The checksum also covers the
- * checksum of the record before, so a record is valid only in its place.
+ * checksum of the previous record, so a record is valid only at its position.
  *
- * @param term of an entry; for {@link Kind#BATCH_END} the number of the batch
- * @param index of an entry; for {@link Kind#CUT} the first truncated index; for {@link
+ * @param term the entry's term; for {@link Kind#BATCH_END} the number of the batch
+ * @param index the entry's index; for {@link Kind#CUT} the first truncated index; for {@link
  *     Kind#BATCH_END} the offset at which the batch begins
  */
 @SuppressWarnings("ArrayRecordComponent") // never compared
@@ -21,7 +21,7 @@ record LogRecord(Kind kind, long term, long index, byte[] payload) {
   /** The maximum length of the payload: one command, which arrived in one frame. */
   static final int MAX_PAYLOAD_BYTES = 17 << 20;
 
-  private static final int SEAL_BYTES = 4;
+  private static final int TRAILER_CHECKSUM_BYTES = 4;
 
   /** The size of the record that ends a batch, with its padding. */
   static final int BATCH_END_BYTES = HEAD_BYTES + 8;
@@ -66,7 +66,7 @@ record LogRecord(Kind kind, long term, long index, byte[] payload) {
   }
 
   /** Creates a record that removes all entries from this index on. */
-  static LogRecord cut(long index) {
+  static LogRecord truncation(long index) {
     return new LogRecord(Kind.CUT, 0, index, new byte[0]);
   }
 
@@ -76,8 +76,11 @@ record LogRecord(Kind kind, long term, long index, byte[] payload) {
    * @param end offset of the first byte of this record
    */
   static LogRecord batchEnd(SegmentHeader segment, long number, long start, long end) {
-    byte[] seal = ByteBuffer.allocate(SEAL_BYTES).putInt(segment.seal(number, start, end)).array();
-    return new LogRecord(Kind.BATCH_END, number, start, seal);
+    byte[] trailerChecksum =
+        ByteBuffer.allocate(TRAILER_CHECKSUM_BYTES)
+            .putInt(segment.trailerChecksum(number, start, end))
+            .array();
+    return new LogRecord(Kind.BATCH_END, number, start, trailerChecksum);
   }
 
   int bytes() {
@@ -112,7 +115,7 @@ record LogRecord(Kind kind, long term, long index, byte[] payload) {
     return (int) crc.getValue();
   }
 
-  // Reading: of the record that begins at an offset of a buffer
+  // Accessors for the record that begins at a given offset of a buffer
 
   static int payloadBytes(ByteBuffer buffer, int at) {
     return buffer.getInt(at);
@@ -160,14 +163,14 @@ record LogRecord(Kind kind, long term, long index, byte[] payload) {
 
   /**
    * Whether these bytes end a batch of this segment; does not check the records before them. A
-   * trailer contains its own position and file, so a copy elsewhere is not taken for one.
+   * trailer encodes its own position and file, so a copy elsewhere is not mistaken for a trailer.
    *
-   * @param offset of the bytes in the segment
+   * @param offset the offset of the bytes in the segment
    */
   static boolean isBatchEnd(ByteBuffer buffer, int at, SegmentHeader segment, long offset) {
-    return payloadBytes(buffer, at) == SEAL_BYTES
+    return payloadBytes(buffer, at) == TRAILER_CHECKSUM_BYTES
         && kind(buffer, at).equals(Optional.of(Kind.BATCH_END))
         && buffer.getInt(at + HEAD_BYTES)
-            == segment.seal(term(buffer, at), index(buffer, at), offset);
+            == segment.trailerChecksum(term(buffer, at), index(buffer, at), offset);
   }
 }

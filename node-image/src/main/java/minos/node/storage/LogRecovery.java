@@ -21,9 +21,9 @@ record LogRecovery(
   /**
    * The recovered log.
    *
-   * @param headers of the segments in use, in order; never empty
+   * @param headers the headers of the segments in use, in order; never empty
    * @param file the last segment
-   * @param end where the next batch begins in it
+   * @param end the offset of the next batch in that file
    */
   record Found(
       TermAndVoteFile ballots,
@@ -40,14 +40,14 @@ record LogRecovery(
               + " or move the file away to start with an empty log");
     }
     disk.delete(LogSegments.SPARE);
-    disk.delete(LogSegments.UNNAMED);
+    disk.delete(LogSegments.TEMP_FILE);
     TermAndVoteFile ballots = ballots();
     SortedMap<Long, String> names = segments.list();
-    segments.expect(names.isEmpty() ? 1 : names.lastKey() + 1);
+    segments.setNextNumber(names.isEmpty() ? 1 : names.lastKey() + 1);
     if (names.isEmpty()) {
       return startEmpty(ballots);
     }
-    dropVoid(names, ballots);
+    dropObsoleteSegments(names, ballots);
     return read(ballots, names);
   }
 
@@ -78,27 +78,29 @@ record LogRecovery(
           0,
           "the file is missing, like all other segments");
     }
-    return goOnWith(ballots, first(slot));
+    return createFirstSegment(ballots, firstHeader(slot));
   }
 
-  private static SegmentHeader first(TermAndVoteFile.Slot slot) {
+  private static SegmentHeader firstHeader(TermAndVoteFile.Slot slot) {
     return new SegmentHeader(
         slot.epoch(), slot.owner(), 1, true, EntryId.NONE, 0, (int) slot.epoch(), 0);
   }
 
-  private Found goOnWith(TermAndVoteFile ballots, SegmentHeader header) throws IOException {
-    Optional<String> noSpace = segments.prepare(() -> {});
+  private Found createFirstSegment(TermAndVoteFile ballots, SegmentHeader header)
+      throws IOException {
+    Optional<String> noSpace = segments.preallocate(() -> {});
     if (noSpace.isPresent()) {
       throw new IOException(LogSegments.SPARE + ": " + noSpace.get());
     }
     LogRebuilder replay = new LogRebuilder();
     replay.startAt(header);
-    Disk.File file = segments.make(header, 0);
+    Disk.File file = segments.createSegment(header, 0);
     return new Found(ballots, replay, List.of(header), file, SegmentHeader.BYTES);
   }
 
   /** Removes segments that are no longer in use, left over from a crash. */
-  private void dropVoid(SortedMap<Long, String> names, TermAndVoteFile ballots) throws IOException {
+  private void dropObsoleteSegments(SortedMap<Long, String> names, TermAndVoteFile ballots)
+      throws IOException {
     TermAndVoteFile.Slot slot = ballots.latest();
     long oldest = slot.extent().oldest();
     for (var each : names.tailMap(oldest + 1).entrySet()) {
@@ -125,21 +127,21 @@ record LogRecovery(
 
   private Found read(TermAndVoteFile ballots, SortedMap<Long, String> names) throws IOException {
     LogReader.Outcome read = new LogReader(disk, ballots.latest(), settings.rules()).read(names);
-    DamagedLogQuarantine damaged = new DamagedLogQuarantine(disk, ballots);
+    DamagedLogQuarantine quarantine = new DamagedLogQuarantine(disk, ballots);
     if (read.damage().isPresent()) {
       if (settings.rules().endsBeforeBadRecord(true)) {
-        ignore(read, names, damaged);
+        discardDamage(read, names, quarantine);
       } else {
-        putAside(read, names, ballots, damaged);
+        quarantineDamage(read, names, ballots, quarantine);
       }
     } else if (read.dirtyEnd() > read.goodEnd()) {
-      clearTornTail(read, damaged);
+      clearTornTail(read, quarantine);
     }
     if (read.headers().isEmpty()) {
-      return goOnWith(ballots, first(ballots.latest()));
+      return createFirstSegment(ballots, firstHeader(ballots.latest()));
     }
     long last = read.headers().getLast().number();
-    segments.expect(last + 1);
+    segments.setNextNumber(last + 1);
     Disk.File file = disk.open(LogSegments.name(last));
     // After a kill, some writes may be only in the operating system's cache, but the core counts
     // everything that it finds here as durable.
@@ -148,11 +150,11 @@ record LogRecovery(
     return new Found(ballots, read.replay(), read.headers(), file, read.goodEnd());
   }
 
-  private void putAside(
+  private void quarantineDamage(
       LogReader.Outcome read,
       SortedMap<Long, String> names,
       TermAndVoteFile ballots,
-      DamagedLogQuarantine damaged)
+      DamagedLogQuarantine quarantine)
       throws IOException {
     LogCorruptedException why = read.damage().orElseThrow();
     boolean knowsWhereToBegin =
@@ -160,9 +162,9 @@ record LogRecovery(
     if (!settings.hasPeers() || !knowsWhereToBegin) {
       throw why;
     }
-    String prefix = damaged.putAside(read, names);
+    String prefix = quarantine.quarantine(read, names);
     notice.accept(
-        why.finding()
+        why.description()
             + "; renamed to "
             + prefix
             + "*; entries after "
@@ -171,26 +173,26 @@ record LogRecovery(
             + " a leader of a later term");
   }
 
-  private void ignore(
-      LogReader.Outcome read, SortedMap<Long, String> names, DamagedLogQuarantine damaged)
+  private void discardDamage(
+      LogReader.Outcome read, SortedMap<Long, String> names, DamagedLogQuarantine quarantine)
       throws IOException {
     long last = read.headers().isEmpty() ? 0 : read.headers().getLast().number();
     for (String name : names.tailMap(last + 1).values()) {
       disk.delete(name);
     }
     if (last > 0) {
-      damaged.clear(LogSegments.name(last), read.goodEnd(), read.dirtyEnd());
+      quarantine.zeroRange(LogSegments.name(last), read.goodEnd(), read.dirtyEnd());
     }
   }
 
-  private void clearTornTail(LogReader.Outcome read, DamagedLogQuarantine damaged)
+  private void clearTornTail(LogReader.Outcome read, DamagedLogQuarantine quarantine)
       throws IOException {
     String name = LogSegments.name(read.headers().getLast().number());
     notice.accept(
         "%s: removed an unfinished write from offset %s to %s, which was never acknowledged"
             .formatted(name, read.goodEnd(), read.dirtyEnd()));
     if (settings.rules().clearsTornWrites()) {
-      damaged.clear(name, read.goodEnd(), read.dirtyEnd());
+      quarantine.zeroRange(name, read.goodEnd(), read.dirtyEnd());
     }
   }
 }

@@ -16,11 +16,11 @@ import minos.raft.StorageRules;
  * segment. The spare is filled with zeros and fsynced: fsyncs are faster if the length of a file
  * does not change, and a full disk is noticed early.
  *
- * <p>Another thread may call {@link #prepare}.
+ * <p>Another thread may call {@link #preallocate}.
  */
 public final class LogSegments {
   static final String SPARE = "spare";
-  static final String UNNAMED = "segment.new";
+  static final String TEMP_FILE = "segment.new";
   public static final String PREFIX = "log-";
   private static final Pattern NAME = Pattern.compile(PREFIX + "([0-9]{10})");
   private static final int PIECE_BYTES = 256 << 10;
@@ -29,7 +29,7 @@ public final class LogSegments {
    * The first segment is smaller than the limit by this factor; each is twice as large as the one
    * before.
    */
-  private static final int GROWTH = 16;
+  private static final int FIRST_SEGMENT_DIVISOR = 16;
 
   private final Disk disk;
   private final int maxBytes;
@@ -43,7 +43,9 @@ public final class LogSegments {
   private boolean full;
 
   /**
-   * @param maxBytes limit for a segment, unless a single batch is larger
+   * Manages the segments on a disk.
+   *
+   * @param maxBytes the maximum size of a segment, unless a single batch is larger
    */
   LogSegments(Disk disk, int maxBytes, StorageRules rules, Consumer<String> notice) {
     this.notice = notice;
@@ -74,12 +76,12 @@ public final class LogSegments {
 
   /** The size of the segment with this number. */
   long capacity(long number) {
-    long first = Math.max(SegmentHeader.BYTES, maxBytes / GROWTH);
-    return number > GROWTH ? maxBytes : Math.min(maxBytes, first << (number - 1));
+    long first = Math.max(SegmentHeader.BYTES, maxBytes / FIRST_SEGMENT_DIVISOR);
+    return number > FIRST_SEGMENT_DIVISOR ? maxBytes : Math.min(maxBytes, first << (number - 1));
   }
 
   /** Sets the number of the next segment. */
-  synchronized void expect(long number) {
+  synchronized void setNextNumber(long number) {
     nextNumber = number;
   }
 
@@ -88,37 +90,37 @@ public final class LogSegments {
   }
 
   /**
-   * Allocates the file for the next segment if there is none, which may take long.
+   * Allocates the spare file if there is none, which may take long.
    *
-   * @param between runs between pieces of the work, so that the disk can serve others
-   * @return why there is no space for it, if so
+   * @param betweenPieces runs between pieces of the work, so that the disk can serve other writes
+   * @return the reason if there is no space for the file
    * @throws IOException if an fsync fails; do not try again
    */
-  Optional<String> prepare(Runnable between) throws IOException {
+  Optional<String> preallocate(Runnable betweenPieces) throws IOException {
     if (isSpareReady()) {
       return Optional.empty();
     }
-    long wanted = expectedCapacity();
+    long capacityBytes = expectedCapacity();
     disk.delete(SPARE);
-    Optional<String> refused = fill(wanted, between);
-    if (refused.isPresent()) {
+    Optional<String> allocationError = fill(capacityBytes, betweenPieces);
+    if (allocationError.isPresent()) {
       disk.delete(SPARE);
     }
     disk.fsyncFolder();
-    settle(refused, wanted);
-    return refused;
+    recordAllocation(allocationError, capacityBytes);
+    return allocationError;
   }
 
-  private synchronized void settle(Optional<String> refused, long wanted) {
-    spareBytes = refused.isPresent() ? 0 : wanted;
-    if (full != refused.isPresent()) {
-      full = refused.isPresent();
+  private synchronized void recordAllocation(Optional<String> allocationError, long capacityBytes) {
+    spareBytes = allocationError.isPresent() ? 0 : capacityBytes;
+    if (full != allocationError.isPresent()) {
+      full = allocationError.isPresent();
       notice.accept(
-          refused
+          allocationError
               .map(why ->
                   SPARE
                       + ": no disk space for "
-                      + wanted
+                      + capacityBytes
                       + " bytes ("
                       + why
                       + "); a leader rejects writes until there is enough")
@@ -135,42 +137,43 @@ public final class LogSegments {
     return capacity(nextNumber);
   }
 
-  private Optional<String> fill(long wanted, Runnable between) throws IOException {
+  private Optional<String> fill(long capacityBytes, Runnable betweenPieces) throws IOException {
     try (Disk.File spare = disk.open(SPARE)) {
-      for (long at = 0; at < wanted; at += PIECE_BYTES) {
-        ByteBuffer zeros = ByteBuffer.allocate((int) Math.min(PIECE_BYTES, wanted - at));
+      for (long at = 0; at < capacityBytes; at += PIECE_BYTES) {
+        ByteBuffer zeros = ByteBuffer.allocate((int) Math.min(PIECE_BYTES, capacityBytes - at));
         try {
           spare.write(at, zeros);
         } catch (IOException e) {
           return Optional.of(String.valueOf(e.getMessage()));
         }
         spare.fsync();
-        between.run();
+        betweenPieces.run();
       }
     }
     return Optional.empty();
   }
 
   /**
-   * Creates the next segment; the file is durable when this returns. The length never changes, so a
-   * missing end is noticed.
+   * Creates the next segment; the file is durable when this returns. Its length never changes, so a
+   * truncated file is noticed.
    *
-   * @param room bytes needed for records; a shorter spare is not used
+   * @param requiredBytes the bytes needed for records; a shorter spare is extended
    */
-  synchronized Disk.File make(SegmentHeader header, long room) throws IOException {
-    String unnamed = isSpareReady() ? SPARE : UNNAMED;
+  synchronized Disk.File createSegment(SegmentHeader header, long requiredBytes)
+      throws IOException {
+    String tempName = isSpareReady() ? SPARE : TEMP_FILE;
     if (!isSpareReady()) {
-      disk.delete(UNNAMED);
+      disk.delete(TEMP_FILE);
     }
-    long bytes = Math.max(spareBytes, SegmentHeader.BYTES + room);
-    try (Disk.File file = disk.open(unnamed)) {
+    long bytes = Math.max(spareBytes, SegmentHeader.BYTES + requiredBytes);
+    try (Disk.File file = disk.open(tempName)) {
       file.write(bytes - 1, ByteBuffer.allocate(1));
-      file.write(0, header.of(bytes).encode());
+      file.write(0, header.withFileBytes(bytes).encode());
       file.fsync();
     }
     spareBytes = 0;
     nextNumber = header.number() + 1;
-    disk.rename(unnamed, name(header.number()));
+    disk.rename(tempName, name(header.number()));
     if (rules.fsyncsDirectories()) {
       disk.fsyncFolder();
     }
@@ -178,7 +181,7 @@ public final class LogSegments {
   }
 
   /** Renames a damaged segment, durably, so that it is no longer part of the log. */
-  void putAside(long number, String prefix) throws IOException {
+  void quarantine(long number, String prefix) throws IOException {
     disk.rename(name(number), prefix + name(number));
     disk.fsyncFolder();
   }

@@ -10,31 +10,33 @@ final class SegmentAppender implements AutoCloseable {
   private Disk.File file;
   private long capacity;
   private long end;
-  private int chain;
+  private int lastChecksum;
 
   /**
-   * @param bufferBytes size of the write buffer
-   * @param end where the next record begins
-   * @param chain the checksum of the record before
+   * Creates an appender for an open segment.
+   *
+   * @param bufferBytes the size of the write buffer
+   * @param end the offset of the next record
+   * @param lastChecksum the checksum of the previous record
    */
-  SegmentAppender(int bufferBytes, Disk.File file, long capacity, long end, int chain) {
+  SegmentAppender(int bufferBytes, Disk.File file, long capacity, long end, int lastChecksum) {
     this.buffer = ByteBuffer.allocateDirect(bufferBytes);
     this.file = file;
     this.capacity = capacity;
     this.end = end;
-    this.chain = chain;
+    this.lastChecksum = lastChecksum;
   }
 
   /** Continues in another file, after the header of that file. */
-  void goOnIn(Disk.File next, long nextCapacity, int newChain) {
+  void continueIn(Disk.File next, long nextCapacity, int previousChecksum) {
     file = next;
     capacity = nextCapacity;
     end = SegmentHeader.BYTES;
-    chain = newChain;
+    lastChecksum = previousChecksum;
   }
 
   /** Whether the segment has space for this many bytes. */
-  boolean takes(long bytes) {
+  boolean hasSpaceFor(long bytes) {
     return end + bytes <= capacity;
   }
 
@@ -47,8 +49,8 @@ final class SegmentAppender implements AutoCloseable {
     return end;
   }
 
-  int chain() {
-    return chain;
+  int lastChecksum() {
+    return lastChecksum;
   }
 
   void write(LogRecord record) throws IOException {
@@ -57,11 +59,11 @@ final class SegmentAppender implements AutoCloseable {
     }
     if (record.bytes() > buffer.capacity()) {
       ByteBuffer large = ByteBuffer.allocate(record.bytes());
-      chain = record.writeTo(large, chain);
+      lastChecksum = record.writeTo(large, lastChecksum);
       file.write(end, large.flip());
       end += record.bytes();
     } else {
-      chain = record.writeTo(buffer, chain);
+      lastChecksum = record.writeTo(buffer, lastChecksum);
     }
   }
 

@@ -11,13 +11,13 @@ import minos.raft.NodeId;
 /**
  * The header of a segment, which fills its first sector.
  *
- * @param epoch random number of the server's folder, to recognize foreign files
- * @param number of the segment, from 1
- * @param startsOver whether all earlier segments are invalid
- * @param base the entry before the segment's first
- * @param batches number of batches before this segment
- * @param chain checksum of the last record before this segment
- * @param bytes size of the file, which never shrinks; 0 if unknown
+ * @param epoch a random id of the server's folder, to recognize foreign files
+ * @param number the segment number, from 1
+ * @param startsOver whether all earlier segments are obsolete
+ * @param base the entry before the segment's first entry
+ * @param batches the number of batches before this segment
+ * @param chain the checksum of the last record before this segment
+ * @param bytes the size of the file, which never shrinks; 0 if unknown
  */
 record SegmentHeader(
     long epoch,
@@ -39,7 +39,7 @@ record SegmentHeader(
    */
   private static final int VERSION = 2;
 
-  SegmentHeader of(long fileBytes) {
+  SegmentHeader withFileBytes(long fileBytes) {
     return new SegmentHeader(epoch, owner, number, startsOver, base, batches, chain, fileBytes);
   }
 
@@ -55,9 +55,9 @@ record SegmentHeader(
   /**
    * Reads the header of a segment.
    *
-   * @param name of the file
-   * @return empty if it is damaged
-   * @throws UnsupportedFormatException if it is intact and of another version
+   * @param name the file name
+   * @return empty if the header is damaged
+   * @throws UnsupportedFormatException if the header is intact but has another version
    */
   static Optional<SegmentHeader> read(String name, Disk.File file) throws IOException {
     return file.size() < BYTES
@@ -78,7 +78,7 @@ record SegmentHeader(
   }
 
   /** Computes the checksum that identifies the end of a batch at this position. */
-  int seal(long batch, long start, long end) {
+  int trailerChecksum(long batch, long start, long end) {
     ByteBuffer all = ByteBuffer.allocate(40).putLong(epoch).putLong(number);
     all.putLong(batch).putLong(start).putLong(end);
     return VersionedBlock.checksum(all.array(), all.capacity());

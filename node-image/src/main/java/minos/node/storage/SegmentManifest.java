@@ -18,18 +18,20 @@ final class SegmentManifest {
   private final LogTerms terms;
 
   /** The lowest index that each segment truncates, by the number of the segment. */
-  private final NavigableMap<Long, Long> cuts;
+  private final NavigableMap<Long, Long> truncations;
 
   private long batches;
 
   /**
-   * @param headers of the segments that were read, in order
+   * Creates the manifest of a recovered log.
+   *
+   * @param headers the headers of the segments that were read, in order
    * @param replay their content
    */
   SegmentManifest(List<SegmentHeader> headers, LogRebuilder replay) {
     this.headers = new ArrayDeque<>(headers);
     this.batches = replay.batches();
-    this.cuts = replay.cuts();
+    this.truncations = replay.truncations();
     this.terms = new LogTerms(replay.base());
     replay.entries().forEach(entry -> terms.append(entry.index(), entry.term()));
   }
@@ -59,12 +61,12 @@ final class SegmentManifest {
   }
 
   /** Updates this list after a record was appended to the newest segment. */
-  void follow(LogRecord record) {
+  void onAppended(LogRecord record) {
     switch (record.kind()) {
       case NO_OP, COMMAND, MEMBERSHIP -> terms.append(record.index(), record.term());
       case CUT -> {
         terms.truncateFrom(record.index());
-        cuts.merge(newest().number(), record.index(), Math::min);
+        truncations.merge(newest().number(), record.index(), Math::min);
       }
       case BATCH_END -> batches++;
       case NOTHING -> {}
@@ -74,14 +76,21 @@ final class SegmentManifest {
   /**
    * Creates the header of the next segment.
    *
-   * @param startsOver whether the log does not depend on earlier segments
-   * @param base the entry before its first
-   * @param chain the checksum that its first record depends on
+   * @param startsOver whether the log is independent of earlier segments
+   * @param base the entry before the segment's first entry
+   * @param previousChecksum the checksum that its first record depends on
    */
-  SegmentHeader next(boolean startsOver, EntryId base, int chain) {
+  SegmentHeader next(boolean startsOver, EntryId base, int previousChecksum) {
     SegmentHeader before = newest();
     return new SegmentHeader(
-        before.epoch(), before.owner(), before.number() + 1, startsOver, base, batches, chain, 0);
+        before.epoch(),
+        before.owner(),
+        before.number() + 1,
+        startsOver,
+        base,
+        batches,
+        previousChecksum,
+        0);
   }
 
   void add(SegmentHeader next) {
@@ -91,7 +100,7 @@ final class SegmentManifest {
   /**
    * Removes the segments that contain only entries up to this one.
    *
-   * @return the removed, in order
+   * @return the headers of the removed segments, in order
    */
   List<SegmentHeader> forgetCoveredBy(EntryId upTo) {
     long first =
@@ -105,7 +114,7 @@ final class SegmentManifest {
   /**
    * Removes all segments but the newest, which continues after this entry.
    *
-   * @return the removed, in order
+   * @return the headers of the removed segments, in order
    */
   List<SegmentHeader> startOver(EntryId at) {
     terms.startAfter(at);
@@ -117,13 +126,13 @@ final class SegmentManifest {
     while (headers.getFirst().number() < first) {
       forgotten.add(headers.removeFirst());
     }
-    cuts.headMap(first).clear();
+    truncations.headMap(first).clear();
     return forgotten;
   }
 
   /** A log can begin with a segment only if no later record truncates the entry before it. */
   private boolean mayBeFirst(SegmentHeader segment) {
     long base = segment.base().index();
-    return cuts.tailMap(segment.number()).values().stream().allMatch(cut -> cut > base);
+    return truncations.tailMap(segment.number()).values().stream().allMatch(cut -> cut > base);
   }
 }

@@ -10,15 +10,15 @@ import minos.raft.Payload;
 import minos.raft.StorageRules;
 
 /**
- * Reads one segment up to its last complete batch, and decides whether the bytes after it are an
- * unfinished write or damage.
+ * Reads one segment up to its last complete batch, and decides whether the bytes after it are a
+ * torn write or damage.
  *
- * <p>A batch is written and fsynced as one, and the next one only after that. So only the last
- * batch can be torn, and wrong bytes before the end of a later batch are damage. If only the
- * trailer of the last batch is there, either its fsync succeeded and the data changed later, or
- * power failed and sectors are missing. A missing sector reads as zeros, since every byte of a
- * segment is written once, over zeros; anything else is damage. Two kinds of damage cannot be told
- * from a torn write: at the very end of the last batch, and those that leave zeros.
+ * <p>Each batch is written and fsynced before the next batch starts. So only the last batch can be
+ * torn, and bad bytes before the end of a later batch are damage. If bad bytes are followed only by
+ * the trailer of their own batch, either its fsync succeeded and the data changed later, or power
+ * failed and sectors are missing. A missing sector reads as zeros, since every byte of a segment is
+ * written once, over zeros; anything else is damage. Two kinds of damage look like a torn write:
+ * damage at the very end of the last batch, and damage that leaves zeros.
  */
 final class SegmentReader {
   private static final int WINDOW_BYTES = 4 << 20;
@@ -65,15 +65,15 @@ final class SegmentReader {
   long scan() throws IOException {
     boolean more = true;
     while (more) {
-      more = takeNext();
+      more = readNextRecord();
     }
-    replay.forgetBatch();
+    replay.discardOpenBatch();
     long dirtyEnd = dirtyEnd();
     // Trailers can be recognized anywhere, so search for one after the first bad record.
     for (long at = position; at < dirtyEnd && at + LogRecord.BATCH_END_BYTES <= size; at += 8) {
-      int index = at(at, LogRecord.BATCH_END_BYTES);
+      int index = loadWindow(at, LogRecord.BATCH_END_BYTES);
       if (LogRecord.isBatchEnd(window, index, header, at)) {
-        judgeBadBatch(
+        requireTornWrite(
             LogRecord.term(window, index),
             LogRecord.index(window, index),
             at + LogRecord.BATCH_END_BYTES);
@@ -87,20 +87,20 @@ final class SegmentReader {
    *
    * @return whether there was one
    */
-  private boolean takeNext() throws IOException {
+  private boolean readNextRecord() throws IOException {
     if (position + LogRecord.HEAD_BYTES > size) {
       return false;
     }
-    int head = at(position, LogRecord.HEAD_BYTES);
+    int head = loadWindow(position, LogRecord.HEAD_BYTES);
     int payloadBytes = LogRecord.payloadBytes(window, head);
     if (payloadBytes < 0
         || payloadBytes > LogRecord.MAX_PAYLOAD_BYTES
         || position + LogRecord.bytes(payloadBytes) > size) {
       return false;
     }
-    int at = at(position, LogRecord.bytes(payloadBytes));
+    int at = loadWindow(position, LogRecord.bytes(payloadBytes));
     Optional<LogRecord.Kind> kind = LogRecord.kind(window, at);
-    boolean intact = LogRecord.isIntact(window, at, replay.chain());
+    boolean intact = LogRecord.isIntact(window, at, replay.lastRecordChecksum());
     if (intact && kind.isEmpty()) {
       throw new UnsupportedFormatException(
           name,
@@ -109,7 +109,7 @@ final class SegmentReader {
     if (kind.isEmpty() || !rules.isRecord(intact)) {
       return false;
     }
-    take(kind.get(), at);
+    replayRecord(kind.get(), at);
     position += LogRecord.bytes(payloadBytes);
     if (kind.get() == LogRecord.Kind.BATCH_END) {
       goodEnd = position;
@@ -117,21 +117,21 @@ final class SegmentReader {
     return true;
   }
 
-  private void take(LogRecord.Kind kind, int at) throws LogCorruptedException {
+  private void replayRecord(LogRecord.Kind kind, int at) throws LogCorruptedException {
     long index = LogRecord.index(window, at);
     boolean isEnd = kind == LogRecord.Kind.BATCH_END;
     if (isEnd && index != goodEnd) {
       throw corrupted(position, "unexpected end of a batch that begins at offset " + index);
     }
-    Optional<String> objection =
-        replay.take(
+    Optional<String> error =
+        replay.applyRecord(
             kind,
             LogRecord.term(window, at),
             index,
             isEnd ? Payload.EMPTY : new Payload(LogRecord.payload(window, at)),
             LogRecord.checksum(window, at));
-    if (objection.isPresent()) {
-      throw corrupted(position, objection.get());
+    if (error.isPresent()) {
+      throw corrupted(position, error.get());
     }
   }
 
@@ -139,7 +139,7 @@ final class SegmentReader {
   private long dirtyEnd() throws IOException {
     long end = goodEnd;
     for (long from = goodEnd; from < size; from = windowStart + window.capacity()) {
-      int start = at(from, 1);
+      int start = loadWindow(from, 1);
       byte[] bytes = window.array();
       int last = bytes.length;
       if (Arrays.mismatch(bytes, start, last, ZEROS, 0, last - start) >= 0) {
@@ -152,14 +152,14 @@ final class SegmentReader {
     return end;
   }
 
-  private void judgeBadBatch(long number, long start, long end) throws IOException {
-    if (number != replay.batches() + 1 || start != goodEnd || !lostSector(end)) {
+  private void requireTornWrite(long number, long start, long end) throws IOException {
+    if (number != replay.batches() + 1 || start != goodEnd || !hasUnwrittenSector(end)) {
       throw corrupted(position, "wrong checksum before the end of batch " + number);
     }
   }
 
   /** Whether a sector between the last complete batch and this offset was never written. */
-  private boolean lostSector(long end) throws IOException {
+  private boolean hasUnwrittenSector(long end) throws IOException {
     long from = goodEnd;
     while (from < end) {
       long to = from / VolatileDisk.SECTOR_BYTES * VolatileDisk.SECTOR_BYTES;
@@ -174,16 +174,16 @@ final class SegmentReader {
   }
 
   private boolean isZero(long offset, int length) throws IOException {
-    int at = at(offset, length);
+    int at = loadWindow(offset, length);
     return Arrays.mismatch(window.array(), at, at + length, ZEROS, 0, length) < 0;
   }
 
   /**
    * Moves the window so that it covers these bytes.
    *
-   * @return their position in it
+   * @return their position in the window
    */
-  private int at(long offset, int length) throws IOException {
+  private int loadWindow(long offset, int length) throws IOException {
     if (offset < windowStart || offset + length > windowStart + window.capacity()) {
       int wanted = (int) Math.min(size - offset, Math.max(length, WINDOW_BYTES));
       window = ByteBuffer.wrap(file.read(offset, wanted));

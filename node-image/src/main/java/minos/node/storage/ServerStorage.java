@@ -24,7 +24,7 @@ public record ServerStorage(DurableLog log, SnapshotStore snapshots, RecoveredSt
       throws IOException {
     DurableLog log = DurableLog.open(disk, settings, notice);
     try {
-      return new StorageRecovery(disk, settings, notice, log, log.recovered()).memory();
+      return new StorageRecovery(disk, settings, notice, log, log.recovered()).recover();
     } catch (IOException e) {
       log.close();
       throw e;

@@ -6,32 +6,34 @@ import minos.raft.SnapshotMetadata;
 
 /** A snapshot file is damaged and must not be used. */
 public final class SnapshotCorruptedException extends IOException {
-  private final String finding;
-  private final transient Optional<SnapshotMetadata> mark;
+  private final String description;
+  private final transient Optional<SnapshotMetadata> metadata;
 
   /**
-   * @param mark metadata of the snapshot, if that is intact
+   * Reports damage in a snapshot file.
+   *
+   * @param metadata the snapshot's metadata, if that is intact
    */
-  SnapshotCorruptedException(String file, String what, Optional<SnapshotMetadata> mark) {
-    this(file + ": corrupted: " + what, mark);
+  SnapshotCorruptedException(String file, String what, Optional<SnapshotMetadata> metadata) {
+    this(file + ": corrupted: " + what, metadata);
   }
 
-  private SnapshotCorruptedException(String finding, Optional<SnapshotMetadata> mark) {
+  private SnapshotCorruptedException(String description, Optional<SnapshotMetadata> metadata) {
     super(
-        finding
+        description
             + "; it may contain acknowledged entries, so the server does not start without it."
             + " Restore the file from a copy, or remove the data folder and add the server to the"
             + " cluster again");
-    this.finding = finding;
-    this.mark = mark;
+    this.description = description;
+    this.metadata = metadata;
   }
 
   /** Describes the damage without advice. */
-  String finding() {
-    return finding;
+  String description() {
+    return description;
   }
 
-  Optional<SnapshotMetadata> mark() {
-    return mark;
+  Optional<SnapshotMetadata> metadata() {
+    return metadata;
   }
 }

@@ -14,7 +14,7 @@ import minos.wire.MessageCodec;
 /** Reads a complete snapshot from disk. */
 public final class SnapshotFile implements AutoCloseable {
   private static final int PIECE_BYTES = 1 << 18;
-  private static final int SUPPORTED = version(SnapshotWriter.MAGIC);
+  private static final int SUPPORTED_VERSION = version(SnapshotWriter.MAGIC);
 
   /** Receives the state in the snapshot, piece by piece. */
   public interface Sink {
@@ -23,7 +23,7 @@ public final class SnapshotFile implements AutoCloseable {
 
   private final String name;
   private final Disk.File file;
-  private final SnapshotMetadata mark;
+  private final SnapshotMetadata metadata;
   private final long size;
   private final long stateOffset;
 
@@ -34,15 +34,16 @@ public final class SnapshotFile implements AutoCloseable {
     ByteBuffer head = ByteBuffer.wrap(read(0, SnapshotWriter.HEAD_BYTES));
     long magic = head.remaining() == SnapshotWriter.HEAD_BYTES ? head.getLong() : 0;
     int version = version(magic);
-    if (version > 0 && version < SUPPORTED) {
-      throw new UnsupportedFormatException(name, version, SUPPORTED); // its header has no checksum
+    if (version > 0 && version < SUPPORTED_VERSION) {
+      throw new UnsupportedFormatException(
+          name, version, SUPPORTED_VERSION); // its header has no checksum
     }
-    int length = version >= SUPPORTED ? head.getInt() : -1;
+    int length = version >= SUPPORTED_VERSION ? head.getInt() : -1;
     this.stateOffset = SnapshotWriter.HEAD_BYTES + (long) length + SnapshotWriter.HEAD_CHECK_BYTES;
     if (length < 0 || stateOffset + SnapshotWriter.TRAILER_BYTES > size) {
       throw new SnapshotCorruptedException(name, "damaged header", Optional.empty());
     }
-    this.mark = mark(length, version);
+    this.metadata = metadata(length, version);
   }
 
   /** The version in the first eight bytes of a file; 0 if it is no snapshot. */
@@ -51,17 +52,19 @@ public final class SnapshotFile implements AutoCloseable {
     return isSnapshot ? Math.max(0, (int) (magic & 0xff) - '0') : 0;
   }
 
-  private SnapshotMetadata mark(int length, int version) throws IOException {
+  private SnapshotMetadata metadata(int length, int version) throws IOException {
     byte[] head = read(0, (int) stateOffset);
-    int checked = head.length - SnapshotWriter.HEAD_CHECK_BYTES;
-    if (VersionedBlock.checksum(head, checked) != ByteBuffer.wrap(head).getInt(checked)) {
+    int checksumOffset = head.length - SnapshotWriter.HEAD_CHECK_BYTES;
+    if (VersionedBlock.checksum(head, checksumOffset)
+        != ByteBuffer.wrap(head).getInt(checksumOffset)) {
       throw new SnapshotCorruptedException(name, "wrong checksum of the header", Optional.empty());
     }
-    if (version > SUPPORTED) {
-      throw new UnsupportedFormatException(name, version, SUPPORTED);
+    if (version > SUPPORTED_VERSION) {
+      throw new UnsupportedFormatException(name, version, SUPPORTED_VERSION);
     }
     try {
-      return MessageCodec.MARK.decode(new Decoder(read(SnapshotWriter.HEAD_BYTES, length)));
+      return MessageCodec.SNAPSHOT_METADATA.decode(
+          new Decoder(read(SnapshotWriter.HEAD_BYTES, length)));
     } catch (MalformedBytesException e) {
       throw new SnapshotCorruptedException(name, "its header " + e.getMessage(), Optional.empty());
     }
@@ -83,8 +86,8 @@ public final class SnapshotFile implements AutoCloseable {
     }
   }
 
-  public SnapshotMetadata mark() {
-    return mark;
+  public SnapshotMetadata metadata() {
+    return metadata;
   }
 
   /** Size of the file in bytes. */
@@ -94,8 +97,8 @@ public final class SnapshotFile implements AutoCloseable {
 
   /** Reads bytes of the file; returns fewer at its end. */
   public byte[] read(long offset, int length) throws IOException {
-    int there = (int) Math.clamp(size - offset, 0L, (long) length);
-    return there == 0 ? new byte[0] : file.read(offset, there);
+    int available = (int) Math.clamp(size - offset, 0L, (long) length);
+    return available == 0 ? new byte[0] : file.read(offset, available);
   }
 
   /** The first bytes of the state; fewer if the state is shorter. */
@@ -122,7 +125,7 @@ public final class SnapshotFile implements AutoCloseable {
     }
     byte[] trailer = read(end, SnapshotWriter.TRAILER_BYTES);
     if (!Arrays.equals(trailer, SnapshotWriter.trailer((int) checksum.getValue(), end))) {
-      throw new SnapshotCorruptedException(name, "wrong checksum", Optional.of(mark));
+      throw new SnapshotCorruptedException(name, "wrong checksum", Optional.of(metadata));
     }
   }
 

@@ -16,17 +16,17 @@ public final class SnapshotStore implements AutoCloseable {
   public static final String FILE = "raft.snapshot";
 
   /** The name of the file to which the server's own next snapshot is written. */
-  public static final String TAKEN = "raft.snapshot.taken";
+  public static final String LOCAL_TEMP_FILE = "raft.snapshot.taken";
 
   /** The name of the file to which a leader's snapshot is written. */
-  public static final String RECEIVED = "raft.snapshot.received";
+  public static final String RECEIVED_TEMP_FILE = "raft.snapshot.received";
 
   private final Disk disk;
   private final StorageRules rules;
   private Optional<SnapshotFile> newest = Optional.empty();
-  private Optional<SnapshotWriter> taking = Optional.empty();
-  private Optional<SnapshotMetadata> takingMark = Optional.empty();
-  private Optional<SnapshotWriter> receiving = Optional.empty();
+  private Optional<SnapshotWriter> localWriter = Optional.empty();
+  private Optional<SnapshotMetadata> localMetadata = Optional.empty();
+  private Optional<SnapshotWriter> incomingWriter = Optional.empty();
 
   private SnapshotStore(Disk disk, StorageRules rules) {
     this.disk = disk;
@@ -40,16 +40,16 @@ public final class SnapshotStore implements AutoCloseable {
    */
   public static SnapshotStore open(Disk disk, StorageRules rules) throws IOException {
     SnapshotStore store = new SnapshotStore(disk, rules);
-    disk.delete(TAKEN);
-    disk.delete(RECEIVED);
+    disk.delete(LOCAL_TEMP_FILE);
+    disk.delete(RECEIVED_TEMP_FILE);
     if (disk.names().contains(FILE)) {
-      store.newest = Optional.of(verified(disk, FILE));
+      store.newest = Optional.of(openVerified(disk, FILE));
     }
     disk.fsyncFolder();
     return store;
   }
 
-  private static SnapshotFile verified(Disk disk, String name) throws IOException {
+  private static SnapshotFile openVerified(Disk disk, String name) throws IOException {
     SnapshotFile file = SnapshotFile.open(disk, name);
     try {
       file.verify();
@@ -71,21 +71,21 @@ public final class SnapshotStore implements AutoCloseable {
    * @throws SnapshotWriteException if it cannot be written, like {@link #append} and {@link
    *     #finish}; then call {@link #abandon}
    */
-  public void begin(SnapshotMetadata mark) throws IOException {
+  public void begin(SnapshotMetadata metadata) throws IOException {
     abandon();
-    SnapshotWriter writer = new SnapshotWriter(fresh(TAKEN));
-    taking = Optional.of(writer);
-    takingMark = Optional.of(mark);
-    writer.header(mark);
+    SnapshotWriter writer = new SnapshotWriter(recreate(LOCAL_TEMP_FILE));
+    localWriter = Optional.of(writer);
+    localMetadata = Optional.of(metadata);
+    writer.writeHeader(metadata);
   }
 
   public void append(byte[] piece) throws IOException {
-    taking.orElseThrow().append(piece);
+    localWriter.orElseThrow().append(piece);
   }
 
   /** Makes the appended data durable, so that {@link #finish} takes less time. */
   public void fsync() throws IOException {
-    fsync(taking.orElseThrow());
+    fsync(localWriter.orElseThrow());
   }
 
   private void fsync(SnapshotWriter writer) throws IOException {
@@ -100,26 +100,26 @@ public final class SnapshotStore implements AutoCloseable {
    * @return its metadata
    */
   public SnapshotMetadata finish() throws IOException {
-    SnapshotWriter writer = taking.orElseThrow();
+    SnapshotWriter writer = localWriter.orElseThrow();
     writer.trailer();
     fsync(writer);
     writer.close();
     try {
-      verified(disk, TAKEN).close();
+      openVerified(disk, LOCAL_TEMP_FILE).close();
     } catch (SnapshotCorruptedException e) {
       throw new SnapshotWriteException(e);
     }
-    taking = Optional.empty();
-    keep(TAKEN);
-    return takingMark.orElseThrow();
+    localWriter = Optional.empty();
+    promoteIfNewer(LOCAL_TEMP_FILE);
+    return localMetadata.orElseThrow();
   }
 
   /** Discards an unfinished snapshot. */
   public void abandon() throws IOException {
-    if (taking.isPresent()) {
-      taking.get().close();
-      taking = Optional.empty();
-      disk.delete(TAKEN);
+    if (localWriter.isPresent()) {
+      localWriter.get().close();
+      localWriter = Optional.empty();
+      disk.delete(LOCAL_TEMP_FILE);
     }
   }
 
@@ -130,21 +130,21 @@ public final class SnapshotStore implements AutoCloseable {
    * @return offset of the next chunk
    * @throws SnapshotWriteException if it cannot be written; all chunks are discarded then
    */
-  public long receive(long offset, byte[] part) throws IOException {
+  public long receive(long offset, byte[] chunk) throws IOException {
     if (offset == 0) {
       dropReceived();
-      receiving = Optional.of(new SnapshotWriter(fresh(RECEIVED)));
+      incomingWriter = Optional.of(new SnapshotWriter(recreate(RECEIVED_TEMP_FILE)));
     }
-    if (receiving.isEmpty() || receiving.get().size() != offset) {
-      return receiving.map(SnapshotWriter::size).orElse(0L);
+    if (incomingWriter.isEmpty() || incomingWriter.get().size() != offset) {
+      return incomingWriter.map(SnapshotWriter::size).orElse(0L);
     }
     try {
-      receiving.get().append(part);
+      incomingWriter.get().append(chunk);
     } catch (SnapshotWriteException e) {
       dropReceived();
       throw e;
     }
-    return receiving.get().size();
+    return incomingWriter.get().size();
   }
 
   /**
@@ -152,37 +152,37 @@ public final class SnapshotStore implements AutoCloseable {
    *
    * @return false if it is damaged; all chunks are discarded then
    */
-  public boolean finishReceived(SnapshotMetadata mark) throws IOException {
-    SnapshotWriter writer = receiving.orElseThrow();
-    receiving = Optional.empty();
+  public boolean finishReceived(SnapshotMetadata metadata) throws IOException {
+    SnapshotWriter writer = incomingWriter.orElseThrow();
+    incomingWriter = Optional.empty();
     fsync(writer);
     writer.close(); // a file can be open only once
-    boolean right = isOf(mark);
-    if (right) {
-      keep(RECEIVED);
+    boolean isValid = receivedFileMatches(metadata);
+    if (isValid) {
+      promoteIfNewer(RECEIVED_TEMP_FILE);
     } else {
-      disk.delete(RECEIVED);
+      disk.delete(RECEIVED_TEMP_FILE);
     }
-    return right;
+    return isValid;
   }
 
-  private boolean isOf(SnapshotMetadata mark) throws IOException {
-    try (SnapshotFile file = verified(disk, RECEIVED)) {
-      return file.mark().equals(mark);
+  private boolean receivedFileMatches(SnapshotMetadata metadata) throws IOException {
+    try (SnapshotFile file = openVerified(disk, RECEIVED_TEMP_FILE)) {
+      return file.metadata().equals(metadata);
     } catch (SnapshotCorruptedException | UnsupportedFormatException e) {
       return false;
     }
   }
 
   private void dropReceived() throws IOException {
-    if (receiving.isPresent()) {
-      receiving.get().close();
-      receiving = Optional.empty();
-      disk.delete(RECEIVED);
+    if (incomingWriter.isPresent()) {
+      incomingWriter.get().close();
+      incomingWriter = Optional.empty();
+      disk.delete(RECEIVED_TEMP_FILE);
     }
   }
 
-  private Disk.File fresh(String name) throws SnapshotWriteException {
+  private Disk.File recreate(String name) throws SnapshotWriteException {
     try {
       disk.delete(name);
       return disk.open(name);
@@ -192,11 +192,11 @@ public final class SnapshotStore implements AutoCloseable {
   }
 
   /** Gives a snapshot its final name, or deletes it if the existing one is at least as new. */
-  private void keep(String name) throws IOException {
+  private void promoteIfNewer(String name) throws IOException {
     SnapshotFile fresh = SnapshotFile.open(disk, name);
-    long index = fresh.mark().index();
+    long index = fresh.metadata().index();
     fresh.close(); // a file can be open only once
-    if (newest.isPresent() && !rules.replacesSnapshot(newest.get().mark().index(), index)) {
+    if (newest.isPresent() && !rules.replacesSnapshot(newest.get().metadata().index(), index)) {
       disk.delete(name);
       return;
     }

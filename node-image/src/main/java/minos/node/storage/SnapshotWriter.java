@@ -21,7 +21,7 @@ final class SnapshotWriter implements AutoCloseable {
   static final int HEAD_BYTES = 12;
   static final int HEAD_CHECK_BYTES = 4;
   static final int TRAILER_BYTES = 16;
-  private static final int TRAILER = 0x456e6421; // "End!"
+  private static final int TRAILER_MAGIC = 0x456e6421; // "End!"
 
   private final Disk.File file;
   private final CRC32C checksum = new CRC32C();
@@ -32,8 +32,8 @@ final class SnapshotWriter implements AutoCloseable {
     this.file = file;
   }
 
-  void header(SnapshotMetadata mark) throws IOException {
-    byte[] bytes = MessageCodec.MARK.toBytes(mark);
+  void writeHeader(SnapshotMetadata metadata) throws IOException {
+    byte[] bytes = MessageCodec.SNAPSHOT_METADATA.toBytes(metadata);
     ByteBuffer head =
         ByteBuffer.allocate(HEAD_BYTES + bytes.length + HEAD_CHECK_BYTES)
             .putLong(MAGIC)
@@ -43,6 +43,8 @@ final class SnapshotWriter implements AutoCloseable {
   }
 
   /**
+   * Appends bytes and updates the checksum.
+   *
    * @throws SnapshotWriteException if the write fails, for example because the disk is full
    */
   void append(byte[] bytes) throws SnapshotWriteException {
@@ -60,11 +62,13 @@ final class SnapshotWriter implements AutoCloseable {
   }
 
   /**
-   * @param length of everything before the trailer
+   * Encodes a trailer.
+   *
+   * @param length the number of bytes before the trailer
    */
   static byte[] trailer(int checksum, long length) {
     return ByteBuffer.allocate(TRAILER_BYTES)
-        .putInt(TRAILER)
+        .putInt(TRAILER_MAGIC)
         .putInt(checksum)
         .putLong(length)
         .array();

@@ -2,7 +2,7 @@ package minos.node.storage;
 
 import minos.disk.FileRole;
 
-/** Tells disk faults what the files of a server are. */
+/** Maps the names of a server's files to their roles, for disk faults. */
 public final class StorageFileRoles {
   private StorageFileRoles() {}
 
@@ -10,8 +10,8 @@ public final class StorageFileRoles {
     return switch (file) {
       case TermAndVoteFile.FILE -> FileRole.VOTE;
       case SnapshotStore.FILE -> FileRole.SNAPSHOT;
-      case SnapshotStore.TAKEN -> FileRole.TAKEN_SNAPSHOT;
-      case SnapshotStore.RECEIVED -> FileRole.RECEIVED_SNAPSHOT;
+      case SnapshotStore.LOCAL_TEMP_FILE -> FileRole.TAKEN_SNAPSHOT;
+      case SnapshotStore.RECEIVED_TEMP_FILE -> FileRole.RECEIVED_SNAPSHOT;
       default -> file.startsWith(LogSegments.PREFIX) ? FileRole.LOG : FileRole.OTHER;
     };
   }

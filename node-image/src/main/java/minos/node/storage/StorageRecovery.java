@@ -10,13 +10,13 @@ import minos.raft.RecoveredState;
 import minos.raft.SnapshotMetadata;
 
 /**
- * Checks whether the log and the newest snapshot fit together when a server starts, and repairs
- * them if they do not. Removes a log that a received snapshot has replaced, if power failed before
- * that was done. Renames a damaged snapshot; if the log does not hold all that it covered,
+ * Checks whether the log and the newest snapshot are consistent when a server starts, and repairs
+ * them if not. Removes a log that a received snapshot has superseded, if power failed before the
+ * removal. Renames a damaged snapshot; unless the log still holds all entries of that snapshot,
  * acknowledged entries may be lost, see {@link minos.raft.StorageRules#mayVoteWith}.
  *
- * @param log just opened
- * @param found what it held
+ * @param log the log that was just opened
+ * @param found the state recovered from the log
  */
 record StorageRecovery(
     Disk disk,
@@ -25,17 +25,17 @@ record StorageRecovery(
     DurableLog log,
     RecoveredState found) {
 
-  ServerStorage memory() throws IOException {
+  ServerStorage recover() throws IOException {
     try {
-      return with(SnapshotStore.open(disk, settings.rules()));
+      return recoverWithSnapshots(SnapshotStore.open(disk, settings.rules()));
     } catch (SnapshotCorruptedException e) {
-      return without(e);
+      return recoverWithoutSnapshot(e);
     }
   }
 
-  private ServerStorage with(SnapshotStore snapshots) throws IOException {
-    Optional<SnapshotMetadata> mark = snapshots.newest().map(SnapshotFile::mark);
-    EntryId included = mark.map(SnapshotMetadata::last).orElse(EntryId.NONE);
+  private ServerStorage recoverWithSnapshots(SnapshotStore snapshots) throws IOException {
+    Optional<SnapshotMetadata> metadata = snapshots.newest().map(SnapshotFile::metadata);
+    EntryId included = metadata.map(SnapshotMetadata::last).orElse(EntryId.NONE);
     if (log.base().index() > included.index()) {
       snapshots.close();
       throw new SnapshotCorruptedException(
@@ -43,32 +43,34 @@ record StorageRecovery(
           "the log begins after index "
               + log.base().index()
               + ", but there is no snapshot of earlier entries",
-          mark);
+          metadata);
     }
-    RecoveredState both = found.with(mark, found.log());
-    boolean isEmptyElsewhere = found.log().isEmpty() && !log.base().equals(included);
-    if (both.isLogSuperseded() || isEmptyElsewhere) {
+    RecoveredState combined = found.with(metadata, found.log());
+    boolean isEmptyWithOtherBase = found.log().isEmpty() && !log.base().equals(included);
+    if (combined.isLogSuperseded() || isEmptyWithOtherBase) {
       log.reset(included);
-      return new ServerStorage(log, snapshots, found.with(mark, List.of()));
+      return new ServerStorage(log, snapshots, found.with(metadata, List.of()));
     }
-    return new ServerStorage(log, snapshots, both);
+    return new ServerStorage(log, snapshots, combined);
   }
 
-  private ServerStorage without(SnapshotCorruptedException why) throws IOException {
+  private ServerStorage recoverWithoutSnapshot(SnapshotCorruptedException why) throws IOException {
     boolean nothingIsLost =
         log.base().equals(EntryId.NONE)
-            && why.mark().map(mark -> holds(mark.last())).orElse(!settings.hasPeers());
+            && why.metadata()
+                .map(metadata -> logContains(metadata.last()))
+                .orElse(!settings.hasPeers());
     if (!nothingIsLost && !settings.hasPeers()) {
       throw why;
     }
-    String prefix = TermAndVoteFile.asideIn(found.ballot().term());
-    RecoveredState left = nothingIsLost ? found : log.withoutSnapshot(found);
+    String prefix = TermAndVoteFile.quarantinePrefix(found.ballot().term());
+    RecoveredState remaining = nothingIsLost ? found : log.recoverWithoutSnapshot(found);
     if (disk.names().contains(SnapshotStore.FILE)) {
       disk.rename(SnapshotStore.FILE, prefix + SnapshotStore.FILE);
       disk.fsyncFolder();
     }
     notice.accept(
-        why.finding()
+        why.description()
             + "; renamed to "
             + prefix
             + "*; "
@@ -76,10 +78,10 @@ record StorageRecovery(
                 ? "the log still holds all its entries"
                 : "its entries may be lost, so this server does not vote or lead until it has"
                     + " received them from a leader of a later term"));
-    return new ServerStorage(log, SnapshotStore.open(disk, settings.rules()), left);
+    return new ServerStorage(log, SnapshotStore.open(disk, settings.rules()), remaining);
   }
 
-  private boolean holds(EntryId last) {
+  private boolean logContains(EntryId last) {
     int place = Math.toIntExact(last.index() - 1);
     return place < found.log().size() && found.log().get(place).id().equals(last);
   }

@@ -27,7 +27,7 @@ public final class TermAndVoteFile implements AutoCloseable {
 
   private final Disk.File file;
   private Slot latest;
-  private int latestPlace;
+  private int latestSlotIndex;
 
   /**
    * The content of one of the two slots.
@@ -42,8 +42,8 @@ public final class TermAndVoteFile implements AutoCloseable {
       return new Slot(epoch, owner, sequence + 1, newer, damagedIn, newExtent);
     }
 
-    Slot damaged(TermAndVote newer, Extent rest) {
-      return new Slot(epoch, owner, sequence + 1, newer, ballot.term(), rest);
+    Slot damaged(TermAndVote newer, Extent remainingExtent) {
+      return new Slot(epoch, owner, sequence + 1, newer, ballot.term(), remainingExtent);
     }
   }
 
@@ -59,24 +59,24 @@ public final class TermAndVoteFile implements AutoCloseable {
     static final Extent NOTHING = new Extent(1, 0, 0);
   }
 
-  private TermAndVoteFile(Disk.File file, Slot latest, int latestPlace) {
+  private TermAndVoteFile(Disk.File file, Slot latest, int latestSlotIndex) {
     this.file = file;
     this.latest = latest;
-    this.latestPlace = latestPlace;
+    this.latestSlotIndex = latestSlotIndex;
   }
 
   /** Creates the file; it is durable when this returns. */
   static TermAndVoteFile create(Disk disk, NodeId owner, long epoch) throws IOException {
-    Slot nothing = new Slot(epoch, owner, 1, TermAndVote.NONE, 0, Extent.NOTHING);
+    Slot emptySlot = new Slot(epoch, owner, 1, TermAndVote.NONE, 0, Extent.NOTHING);
     disk.delete(NEW_FILE);
     try (Disk.File file = disk.open(NEW_FILE)) {
-      file.write(0, encode(nothing));
-      file.write(SLOT_DISTANCE, encode(nothing));
+      file.write(0, encode(emptySlot));
+      file.write(SLOT_DISTANCE, encode(emptySlot));
       file.fsync();
     }
     disk.rename(NEW_FILE, FILE);
     disk.fsyncFolder();
-    return new TermAndVoteFile(disk.open(FILE), nothing, 0);
+    return new TermAndVoteFile(disk.open(FILE), emptySlot, 0);
   }
 
   /**
@@ -123,11 +123,11 @@ public final class TermAndVoteFile implements AutoCloseable {
   /** Writes a slot; it is durable when this returns. */
   void write(Slot slot) throws IOException {
     byte[] bytes = encode(slot);
-    int place = 1 - latestPlace;
-    file.write((long) place * SLOT_DISTANCE, bytes);
+    int slotIndex = 1 - latestSlotIndex;
+    file.write((long) slotIndex * SLOT_DISTANCE, bytes);
     file.fsync();
-    file.write((long) latestPlace * SLOT_DISTANCE, bytes);
-    latestPlace = place;
+    file.write((long) latestSlotIndex * SLOT_DISTANCE, bytes);
+    latestSlotIndex = slotIndex;
     latest = slot;
   }
 
@@ -137,15 +137,15 @@ public final class TermAndVoteFile implements AutoCloseable {
    *
    * @return prefix for the names of damaged files
    */
-  String noteDamage(Extent rest) throws IOException {
+  String recordDamage(Extent remainingExtent) throws IOException {
     long term = latest.ballot().term();
-    write(latest.damaged(new TermAndVote(term + 1, Optional.empty()), rest));
+    write(latest.damaged(new TermAndVote(term + 1, Optional.empty()), remainingExtent));
     fsync();
-    return asideIn(term);
+    return quarantinePrefix(term);
   }
 
   /** The prefix for the names of files that were found damaged in this term. */
-  static String asideIn(long term) {
+  static String quarantinePrefix(long term) {
     return "damaged-in-term-" + term + "-";
   }
 
@@ -176,8 +176,8 @@ public final class TermAndVoteFile implements AutoCloseable {
    * @return empty if it is damaged
    * @throws UnsupportedFormatException if it is intact and of another version
    */
-  static Optional<Slot> read(Disk.File file, int place) throws IOException {
-    long position = (long) place * SLOT_DISTANCE;
+  static Optional<Slot> read(Disk.File file, int slotIndex) throws IOException {
+    long position = (long) slotIndex * SLOT_DISTANCE;
     return file.size() < position + SLOT_BYTES
         ? Optional.empty()
         : VersionedBlock.open(FILE, file.read(position, SLOT_BYTES), MAGIC, VERSION)

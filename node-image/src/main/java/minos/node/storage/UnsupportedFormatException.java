@@ -14,7 +14,9 @@ public final class UnsupportedFormatException extends IOException {
   }
 
   /**
-   * @param what a clause that says what in the file is unknown
+   * Reports unknown content in a file.
+   *
+   * @param what a clause that describes the unknown content
    */
   UnsupportedFormatException(String file, String what) {
     super(

@@ -17,8 +17,8 @@ final class VersionedBlock {
   private VersionedBlock() {}
 
   /** Creates a block of this size, to be filled with content and then {@link #seal sealed}. */
-  static ByteBuffer begin(int bytes, long kind, int version) {
-    return ByteBuffer.allocate(bytes).putLong(kind).putInt(version);
+  static ByteBuffer begin(int bytes, long magic, int version) {
+    return ByteBuffer.allocate(bytes).putLong(magic).putInt(version);
   }
 
   static byte[] seal(ByteBuffer block) {
@@ -32,16 +32,16 @@ final class VersionedBlock {
   /**
    * Checks a block and returns its content.
    *
-   * @param file its name, for the message
+   * @param file the file name, for the message
    * @param supported the version that this build reads
-   * @return the content; empty if this is no intact block of that kind
-   * @throws UnsupportedFormatException if it is intact and of another version
+   * @return the content; empty if the block is damaged or has another magic number
+   * @throws UnsupportedFormatException if the block is intact but has another version
    */
-  static Optional<ByteBuffer> open(String file, byte[] bytes, long kind, int supported)
+  static Optional<ByteBuffer> open(String file, byte[] bytes, long magic, int supported)
       throws UnsupportedFormatException {
     ByteBuffer block = ByteBuffer.wrap(bytes);
     int end = bytes.length - CHECKSUM_BYTES;
-    if (block.getInt(end) != checksum(bytes, end) || block.getLong() != kind) {
+    if (block.getInt(end) != checksum(bytes, end) || block.getLong() != magic) {
       return Optional.empty();
     }
     int version = block.getInt();

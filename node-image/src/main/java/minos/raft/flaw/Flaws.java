@@ -29,7 +29,9 @@ public final class Flaws {
     return ALL;
   }
 
-  /** All flaws: those of Minos, then those that jars on the class path add as services. */
+  /**
+   * All flaws: the built-in flaws, then the flaws that jars on the class path provide as services.
+   */
   public static List<Flaw> all() {
     return Stream.concat(
             ALL.stream(),
@@ -40,6 +42,8 @@ public final class Flaws {
   }
 
   /**
+   * Finds a flaw by its id.
+   *
    * @param id for example {@code RD01}
    */
   public static Optional<Flaw> named(String id) {

@@ -89,7 +89,7 @@ class ConfigFileTest {
             folder.resolve("node.json")
                 + ": selfHandle, startMsgId, bufSize, timeOutRand are ignored"
                 + " (see --help)"),
-        options.operation().notes());
+        options.logAndSecurity().notes());
   }
 
   @ParameterizedTest

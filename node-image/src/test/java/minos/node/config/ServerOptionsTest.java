@@ -43,7 +43,7 @@ class ServerOptionsTest {
             Optional.empty(),
             Optional.empty(),
             new RaftOptions(
-                RaftTimeouts.USUAL, List.of(), Optional.empty(), OptionalDouble.empty()),
+                RaftTimeouts.DEFAULT, List.of(), Optional.empty(), OptionalDouble.empty()),
             new LogAndSecurityOptions(
                 Optional.empty(), Optional.empty(), Optional.empty(), List.of(), false),
             new ServerOptions.Peers(
@@ -75,10 +75,10 @@ class ServerOptionsTest {
             new CompactionSettings(2 << 20, 64 << 10, 1 << 18),
             128 << 10),
         options.storage());
-    assertTrue(options.operation().acceptsFaultCommands());
-    assertEquals(new HostPort("0.0.0.0", 7), options.listensAt());
+    assertTrue(options.logAndSecurity().acceptsFaultCommands());
+    assertEquals(new HostPort("0.0.0.0", 7), options.listenAddress());
     assertEquals(new HostPort("a", 1), options.address());
-    assertEquals(Membership.EMPTY, options.initial());
+    assertEquals(Membership.EMPTY, options.initialMembership());
     assertEquals(OptionalDouble.of(0.05), options.raft().leaseDrift());
   }
 

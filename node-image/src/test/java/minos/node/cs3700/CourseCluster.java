@@ -63,7 +63,7 @@ final class CourseCluster {
 
   private void send(String source, String text) {
     JsonFields message = JsonFields.of(text);
-    String target = message.text("dst");
+    String target = message.string("dst");
     if (!IDS.contains(target)) {
       answer(message);
       return;
@@ -76,10 +76,10 @@ final class CourseCluster {
   }
 
   private void answer(JsonFields message) {
-    String mid = message.text("MID");
+    String mid = message.string("MID");
     if (!answered.add(mid)) {
       duplicates++;
-    } else if (message.text("type").equals("ok")) {
+    } else if (message.string("type").equals("ok")) {
       latencies.add(now - Objects.requireNonNull(asked.get(mid)));
     }
   }

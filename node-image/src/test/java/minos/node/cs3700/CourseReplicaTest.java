@@ -58,7 +58,7 @@ class CourseReplicaTest {
 
   @Test
   void says_hello_to_everybody() {
-    replica("0002").hello();
+    replica("0002").sendHello();
 
     assertEquals(
         "{\"src\":\"0002\",\"dst\":\"FFFF\",\"leader\":\"FFFF\",\"type\":\"hello\"}", wire.peek());

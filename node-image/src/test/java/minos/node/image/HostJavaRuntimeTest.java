@@ -10,7 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Optional;
-import minos.node.image.HostJavaRuntime.Base;
+import minos.node.image.HostJavaRuntime.BaseImage;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.DisplayNameGeneration;
@@ -21,7 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 @DisplayName("This machine's Java in the nodes' image")
 @DisplayNameGeneration(ReplaceUnderscores.class)
 class HostJavaRuntimeTest {
-  private static final Base BOOKWORM = new Base("x86_64", 36);
+  private static final BaseImage BOOKWORM = new BaseImage("x86_64", 36);
 
   @TempDir private Path folder;
   private Path home;
@@ -37,13 +37,14 @@ class HostJavaRuntimeTest {
   void goes_alone_where_the_base_has_all_that_it_needs() throws IOException {
     assertEquals(
         new HostJavaRuntime(home, false),
-        HostJavaRuntime.on(new Base("x86_64", 38), home, "Linux", "amd64"));
+        HostJavaRuntime.forBaseImage(new BaseImage("x86_64", 38), home, "Linux", "amd64"));
   }
 
   @Test
   void takes_its_C_library_along_where_the_base_has_an_older_one() throws IOException {
     assertEquals(
-        new HostJavaRuntime(home, true), HostJavaRuntime.on(BOOKWORM, home, "Linux", "amd64"));
+        new HostJavaRuntime(home, true),
+        HostJavaRuntime.forBaseImage(BOOKWORM, home, "Linux", "amd64"));
   }
 
   @Test
@@ -84,13 +85,15 @@ class HostJavaRuntimeTest {
 
   @Test
   void is_held_against_what_a_container_says_of_itself() {
-    assertEquals(Optional.of(BOOKWORM), Base.read("x86_64\nglibc 2.36\n"));
-    assertEquals(Optional.empty(), Base.read("x86_64\ngetconf: not found\n"));
+    assertEquals(Optional.of(BOOKWORM), BaseImage.read("x86_64\nglibc 2.36\n"));
+    assertEquals(Optional.empty(), BaseImage.read("x86_64\ngetconf: not found\n"));
   }
 
   private String refusal(String system, String processor) {
     return String.valueOf(
-        assertThrows(IOException.class, () -> HostJavaRuntime.on(BOOKWORM, home, system, processor))
+        assertThrows(
+                IOException.class,
+                () -> HostJavaRuntime.forBaseImage(BOOKWORM, home, system, processor))
             .getMessage());
   }
 

@@ -40,7 +40,7 @@ class MaelstromNodeTest {
     List<NodeId> servers = NAMES.stream().map(NodeId::new).toList();
     for (NodeId self : servers) {
       RaftConfig config =
-          new RaftConfig(self, servers, RaftTimeouts.USUAL, 1 << 16, self.hashCode());
+          new RaftConfig(self, servers, RaftTimeouts.DEFAULT, 1 << 16, self.hashCode());
       nodes.put(self.name(), new MaelstromNode(config, RaftRules.OF_THE_PAPER, 0, wire::addLast));
     }
     pass(2000);
@@ -138,10 +138,10 @@ class MaelstromNodeTest {
 
   private void deliver(String line) {
     JsonFields message = JsonFields.of(line);
-    MaelstromNode target = nodes.get(message.text("dest"));
+    MaelstromNode target = nodes.get(message.string("dest"));
     if (target == null) {
-      answers.add(message.text("src") + " " + message.object("body"));
-    } else if (!unreachable.contains(message.text("src"))) {
+      answers.add(message.string("src") + " " + message.object("body"));
+    } else if (!unreachable.contains(message.string("src"))) {
       for (int copy = 0; copy < copies; copy++) {
         target.receive(message);
       }

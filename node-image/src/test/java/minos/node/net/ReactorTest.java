@@ -110,7 +110,7 @@ class ReactorTest {
     Owner owner = serve(stream(), 60_000);
     Frame larger = answer(1, 15_000_000); // than the buffers of both sides
 
-    outbox.addNewest(larger);
+    outbox.addDroppingOldest(larger);
     owner.transport.flush();
     int before = owner.written.size();
 
@@ -135,7 +135,7 @@ class ReactorTest {
     far.close();
     eventually("the end", () -> !owner.ends.isEmpty());
     owner.transport.close();
-    outbox.addNewest(new Frame.Ping());
+    outbox.addDroppingOldest(new Frame.Ping());
     owner.transport.flush();
 
     assertEquals(1, owner.ends.size());

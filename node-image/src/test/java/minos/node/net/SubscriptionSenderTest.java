@@ -63,7 +63,7 @@ class SubscriptionSenderTest {
 
     assertEquals(List.of(new Frame.SubscriptionEnded(new SubscriptionEnd.Compacted(90))), sent);
     assertEquals(List.of(5L), server.froms);
-    assertTrue(feed.heard());
+    assertTrue(feed.checkProgress());
   }
 
   @Test
@@ -72,17 +72,17 @@ class SubscriptionSenderTest {
     server.tell(entries(5, 6));
 
     nowSeconds = 10;
-    assertTrue(feed.heard());
+    assertTrue(feed.checkProgress());
     List<Frame> inTime = List.copyOf(sent);
     nowSeconds = 11;
-    assertTrue(feed.heard());
+    assertTrue(feed.checkProgress());
     feed.written(sent);
 
     assertEquals(List.of(new Frame.Committed(entries(5, 6))), inTime);
     assertEquals(new Frame.SubscriptionEnded(new SubscriptionEnd.TooSlow(7)), sent.getLast());
     assertEquals(List.of(5L), server.froms);
     nowSeconds = 1000;
-    assertTrue(feed.heard(), "it has read, after all");
+    assertTrue(feed.checkProgress(), "it has read, after all");
   }
 
   @Test
@@ -90,11 +90,11 @@ class SubscriptionSenderTest {
     assertTrue(feed.subscribe(5));
     server.tell(entries(5, 6));
     nowSeconds = 11;
-    assertTrue(feed.heard());
+    assertTrue(feed.checkProgress());
 
     nowSeconds = 21;
 
-    assertFalse(feed.heard());
+    assertFalse(feed.checkProgress());
   }
 
   @Test
@@ -103,7 +103,7 @@ class SubscriptionSenderTest {
 
     nowSeconds = 1000;
 
-    assertTrue(feed.heard());
+    assertTrue(feed.checkProgress());
     assertEquals(List.of(), sent);
   }
 
@@ -113,8 +113,8 @@ class SubscriptionSenderTest {
     assertTrue(feed.subscribe(5));
     server.busy = false;
 
-    assertTrue(feed.heard());
-    assertTrue(feed.heard());
+    assertTrue(feed.checkProgress());
+    assertTrue(feed.checkProgress());
 
     assertEquals(List.of(5L, 5L), server.froms);
   }

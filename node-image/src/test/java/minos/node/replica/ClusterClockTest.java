@@ -21,8 +21,8 @@ class ClusterClockTest {
   @Test
   void continues_from_the_latest_time_in_the_log() {
     ClusterClock clock = new ClusterClock(100, 1);
-    clock.learn(1_000, 110);
-    clock.learn(900, 120);
+    clock.advanceTo(1_000, 110);
+    clock.advanceTo(900, 120);
 
     assertEquals(1_015, clock.at(125));
   }

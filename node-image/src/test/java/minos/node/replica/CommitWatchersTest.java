@@ -80,7 +80,7 @@ class CommitWatchersTest {
     watchers.onApplied(2);
     watchers.add(3, anna);
 
-    watchers.forget(anna);
+    watchers.remove(anna);
     watchers.onApplied(3);
 
     assertEquals(List.of(), heard);
@@ -95,7 +95,7 @@ class CommitWatchersTest {
 
     installs(follower, new EntryId(1, 5));
     List<News> before = List.copyOf(heard);
-    onFollower.answer();
+    onFollower.notifyWatchers();
     onFollower.add(5, anna);
     onFollower.add(6, anna);
 

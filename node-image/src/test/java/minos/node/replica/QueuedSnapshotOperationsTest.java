@@ -74,7 +74,7 @@ class QueuedSnapshotOperationsTest {
   }
 
   private void send(QueuedSnapshotOperations snapshots, long offset) throws IOException {
-    snapshots.send(new Effect.SendChunk(BERT, 1, MARK, offset, 600, 0));
+    snapshots.sendChunk(new Effect.SendChunk(BERT, 1, MARK, offset, 600, 0));
     steps.removeFirst().run();
   }
 }

@@ -167,7 +167,7 @@ class DurableLogTest {
     commit(log, write(ballot(1, "n1"), 0, entry(1, 1, "x".repeat(500))));
     disk.limitTo(13_000);
 
-    Optional<String> refused = log.prepare(() -> {});
+    Optional<String> refused = log.preallocate(() -> {});
 
     assertEquals(Optional.of("No space left on device"), refused);
     assertEquals(DiskSpace.LOW, log.space());
@@ -176,7 +176,7 @@ class DurableLogTest {
     }
     assertEquals(DiskSpace.NONE, log.space());
     disk.limitTo(1 << 20);
-    assertEquals(Optional.empty(), log.prepare(() -> {}));
+    assertEquals(Optional.empty(), log.preallocate(() -> {}));
     assertEquals(DiskSpace.ENOUGH, log.space());
     assertEquals(
         List.of(
@@ -298,7 +298,7 @@ class DurableLogTest {
         log.commit();
         promised = after(promised, write);
         if (random.nextInt(3) == 0) {
-          assertEquals(Optional.empty(), log.prepare(() -> {}));
+          assertEquals(Optional.empty(), log.preallocate(() -> {}));
         }
       }
       promised = dieDuringCommit(disk, log, promised, random);

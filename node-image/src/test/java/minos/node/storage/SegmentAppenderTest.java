@@ -44,7 +44,7 @@ class SegmentAppenderTest {
   })
   void accepts_what_fits(long capacity, long end, long more, boolean takes) {
     assertEquals(512, SegmentHeader.BYTES);
-    assertEquals(takes, new SegmentAppender(BUFFER, file, capacity, end, CHAIN).takes(more));
+    assertEquals(takes, new SegmentAppender(BUFFER, file, capacity, end, CHAIN).hasSpaceFor(more));
   }
 
   @ParameterizedTest(name = "up to {0}: {1}")
@@ -69,7 +69,7 @@ class SegmentAppenderTest {
     }
     segment.flush();
 
-    assertEquals(chain, segment.chain());
+    assertEquals(chain, segment.lastChecksum());
     assertEquals(1000 + expected.position(), segment.end());
     byte[] bytes = new byte[expected.flip().remaining()];
     expected.get(bytes);
@@ -104,15 +104,15 @@ class SegmentAppenderTest {
     SegmentAppender segment = segmentUpTo(4090);
     Disk.File next = new MemoryDisk().open("next");
 
-    segment.goOnIn(next, 1024, 7);
+    segment.continueIn(next, 1024, 7);
     segment.write(record(1, 8));
     segment.flush();
 
     assertEquals(512 + 32, segment.end());
     assertEquals(512 + 32, next.size());
     assertEquals(0, file.size());
-    assertEquals(record(1, 8).writeTo(ByteBuffer.allocate(32), 7), segment.chain());
-    assertTrue(segment.takes(480));
-    assertFalse(segment.takes(481));
+    assertEquals(record(1, 8).writeTo(ByteBuffer.allocate(32), 7), segment.lastChecksum());
+    assertTrue(segment.hasSpaceFor(480));
+    assertFalse(segment.hasSpaceFor(481));
   }
 }

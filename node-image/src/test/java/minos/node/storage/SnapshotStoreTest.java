@@ -60,7 +60,7 @@ class SnapshotStoreTest {
   }
 
   private static Optional<SnapshotMetadata> newest(SnapshotStore store) {
-    return store.newest().map(SnapshotFile::mark);
+    return store.newest().map(SnapshotFile::metadata);
   }
 
   /** "As well as any prior snapshot" (§7): one is enough. */
@@ -204,8 +204,8 @@ class SnapshotStoreTest {
 
       new FailingDisk(one).flip(SnapshotStore.FILE, at, 1 << (at % 8));
       assertTrue(String.valueOf(why.getMessage()).startsWith("raft.snapshot: corrupted"), "" + why);
-      assertEquals(mark(5), why.mark().orElse(mark(5)), "byte " + at);
-      known += why.mark().isPresent() ? 1 : 0;
+      assertEquals(mark(5), why.metadata().orElse(mark(5)), "byte " + at);
+      known += why.metadata().isPresent() ? 1 : 0;
     }
 
     assertTrue(known > 2900 && known < size, known + " of " + size);

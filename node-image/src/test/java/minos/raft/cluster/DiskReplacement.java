@@ -20,8 +20,8 @@ final class DiskReplacement {
    */
   static boolean isSafe(
       RandomClusterServer server, List<RandomClusterServer> all, SafetyChecker oracle) {
-    Optional<Membership> committed = oracle.electorates().committed();
-    Optional<EntryId> at = oracle.electorates().committedIn();
+    Optional<Membership> committed = oracle.membershipChecker().committed();
+    Optional<EntryId> at = oracle.membershipChecker().committedIn();
     if (!server.isUp() || committed.isEmpty() || at.isEmpty()) {
       return false;
     }
@@ -34,7 +34,7 @@ final class DiskReplacement {
             .filter(other -> other != server)
             .allMatch(other -> isNew(other) || other.disk().holds(at.get()))
         && all.stream().allMatch(other -> isServedWithout(server, other, all))
-        && MembershipChecker.decide(
+        && MembershipChecker.hasQuorum(
             members, voter -> !voter.equals(server.id) && isHimself(voter, members, all));
   }
 
@@ -47,12 +47,12 @@ final class DiskReplacement {
     return first.voters().size() > 1
         && all.stream()
             .filter(other -> other != server && first.voters().contains(other.id))
-            .allMatch(other -> other.disk().reachesTo(1));
+            .allMatch(other -> other.disk().coversIndex(1));
   }
 
   /** Whether the server has no log and is no member. */
   private static boolean isNew(RandomClusterServer server) {
-    return !server.disk().reachesTo(1) && server.config().initial().members().isEmpty();
+    return !server.disk().coversIndex(1) && server.config().initial().members().isEmpty();
   }
 
   /**
@@ -62,7 +62,7 @@ final class DiskReplacement {
   private static boolean isServedWithout(
       RandomClusterServer server, RandomClusterServer leader, List<RandomClusterServer> all) {
     return !leader.leads()
-        || MembershipChecker.decide(
+        || MembershipChecker.hasQuorum(
             leader.membership(),
             voter -> !voter.equals(server.id) && isHimself(voter, leader.membership(), all));
   }
@@ -70,6 +70,7 @@ final class DiskReplacement {
   private static boolean isHimself(NodeId id, Membership members, List<RandomClusterServer> all) {
     return all.stream()
         .anyMatch(server ->
-            server.id.equals(id) && MembershipChecker.fits(members, server.incarnation()));
+            server.id.equals(id)
+                && MembershipChecker.matchesIncarnation(members, server.incarnation()));
   }
 }

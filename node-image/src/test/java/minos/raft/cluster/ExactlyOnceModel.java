@@ -58,7 +58,7 @@ final class ExactlyOnceModel implements StoreModel {
 
   private Reply once(Command.InSession in) {
     Once number = new Once(in.session(), in.sequence());
-    PropertyViolationError.unless(
+    PropertyViolationError.throwUnless(
         !neverHappen.contains(number), "Outcomes", in, "was said never to happen");
     return executed.computeIfAbsent(number, first -> execute(in.change()));
   }
@@ -66,7 +66,7 @@ final class ExactlyOnceModel implements StoreModel {
   /** A client was told that this command has no effect. */
   void onRejected(long session, long sequence) {
     Once number = new Once(session, sequence);
-    PropertyViolationError.unless(
+    PropertyViolationError.throwUnless(
         !executed.containsKey(number), "Outcomes", number, "has happened");
     neverHappen.add(number);
   }
@@ -124,8 +124,8 @@ final class ExactlyOnceModel implements StoreModel {
   /** Compares the registers with those of a state machine that has applied the same entries. */
   void compare(StateMachine machine) {
     objects.forEach((key, value) ->
-        PropertyViolationError.unless(
-            machine.ask(new StateQuery.Get(key)).equals(new Reply.Value(Optional.of(value))),
+        PropertyViolationError.throwUnless(
+            machine.query(new StateQuery.Get(key)).equals(new Reply.Value(Optional.of(value))),
             "Exactly once",
             key,
             "should be",

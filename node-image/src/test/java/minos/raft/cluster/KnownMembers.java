@@ -32,13 +32,14 @@ final class KnownMembers {
   /** Whether a member still has its disk. */
   boolean isHimself(NodeId id) {
     return servers.stream()
-        .anyMatch(
-            server -> server.id.equals(id) && MembershipChecker.fits(now(), server.incarnation()));
+        .anyMatch(server ->
+            server.id.equals(id)
+                && MembershipChecker.matchesIncarnation(now(), server.incarnation()));
   }
 
   /** Whether enough members still have their disks. */
   boolean mayDecide() {
-    return MembershipChecker.decide(now(), this::isHimself);
+    return MembershipChecker.hasQuorum(now(), this::isHimself);
   }
 
   MembershipChange lastWish() {

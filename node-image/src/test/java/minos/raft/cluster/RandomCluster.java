@@ -91,7 +91,7 @@ public final class RandomCluster implements RandomClusterServer.SimulatedIo {
                 id,
                 ++incarnations,
                 initial,
-                RaftTimeouts.USUAL,
+                RaftTimeouts.DEFAULT,
                 conditions.batchBytes(),
                 random.nextLong())
             .withWindow(Math.max(512, 4 * conditions.batchBytes()))
@@ -107,10 +107,10 @@ public final class RandomCluster implements RandomClusterServer.SimulatedIo {
         steps,
         clients.stream().mapToLong(RandomClient::answered).sum(),
         oracle.termsWithLeader(),
-        oracle.electorates().changes(),
+        oracle.membershipChecker().changes(),
         operators.stream().mapToLong(RandomOperator::done).sum(),
         faults.wipes(),
-        oracle.ledger().installed());
+        oracle.commitChecker().installedSnapshots());
   }
 
   /** A digest of the history. */
@@ -163,7 +163,7 @@ public final class RandomCluster implements RandomClusterServer.SimulatedIo {
 
   @Override
   public void applied(long index, StateMachine machine) {
-    if (index == oracle.ledger().entries().size()) {
+    if (index == oracle.commitChecker().entries().size()) {
       model.compare(machine);
     }
   }
@@ -300,7 +300,7 @@ public final class RandomCluster implements RandomClusterServer.SimulatedIo {
       server.crash(random);
       flushing.remove(server.id);
       List<Runnable> ignored = pauses.end(server);
-      oracle.electorates().assertAllDurable();
+      oracle.membershipChecker().assertAllDurable();
       int life = server.life();
       schedule(
           random.nextLong(1, 1_000_000_000),
@@ -330,9 +330,9 @@ public final class RandomCluster implements RandomClusterServer.SimulatedIo {
     if (pauses.holds(server)) {
       List<Runnable> missed = pauses.end(server);
       RaftCore.Status before = server.status().orElseThrow();
-      watch.onWaking(server);
+      watch.beforeResume(server);
       step(server, server.tick());
-      watch.onWoken(server, before);
+      watch.afterResume(server, before);
       missed.forEach(Runnable::run);
     }
   }

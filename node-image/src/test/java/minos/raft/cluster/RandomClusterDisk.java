@@ -87,7 +87,7 @@ final class RandomClusterDisk implements PersistentState {
   }
 
   @Override
-  public Optional<SnapshotMetadata> mark() {
+  public Optional<SnapshotMetadata> snapshotMetadata() {
     return snapshot.map(Snapshot::mark);
   }
 

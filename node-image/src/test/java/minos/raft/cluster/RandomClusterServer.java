@@ -143,12 +143,12 @@ final class RandomClusterServer implements ObservedServer {
   }
 
   @Override
-  public RaftCore.Status believes() {
+  public RaftCore.Status raftStatus() {
     return status().orElseThrow();
   }
 
   @Override
-  public Membership initial() {
+  public Membership initialMembership() {
     return config.initial();
   }
 
@@ -167,7 +167,7 @@ final class RandomClusterServer implements ObservedServer {
 
   /** The time of the server's monotonic clock. */
   @Override
-  public long monotonic() {
+  public long monotonicNanos() {
     return clock.monotonic(surroundings.now());
   }
 
@@ -254,7 +254,7 @@ final class RandomClusterServer implements ObservedServer {
     for (Effect effect : effects) {
       perform(effect, running.status());
     }
-    oracle.onPerformed(running.status(), applied);
+    oracle.afterEffects(running.status(), applied);
   }
 
   void ask(int client, int process, ClientRequest request) {
@@ -285,7 +285,7 @@ final class RandomClusterServer implements ObservedServer {
   private void perform(Effect effect, RaftCore.Status status) {
     switch (effect) {
       case Effect.Send send -> {
-        watch.onSaid(this, send.message());
+        watch.onMessageProduced(this, send.message());
         if (send.afterWrite() == 0) {
           surroundings.send(this, send.to(), send.message());
         } else {
@@ -293,7 +293,7 @@ final class RandomClusterServer implements ObservedServer {
         }
       }
       case Effect.Write write -> {
-        PropertyViolationError.unless(
+        PropertyViolationError.throwUnless(
             write.number() == ++writes, "Effects", "writes count up", write);
         oracle.onWrite(status, write);
         submit(write);
@@ -307,7 +307,7 @@ final class RandomClusterServer implements ObservedServer {
         submit(reset);
       }
       case Effect.TakeSnapshot(SnapshotMetadata mark) -> {
-        oracle.ledger().onSnapshot(id, mark, machine.digest());
+        oracle.commitChecker().onSnapshot(id, mark, machine.digest());
         snapshots.take(mark, machine);
       }
       case Effect.SendChunk chunk ->
@@ -317,7 +317,7 @@ final class RandomClusterServer implements ObservedServer {
         snapshots.abandon();
         machine = snapshots.load();
         applied = mark.index();
-        oracle.ledger().onInstalled(id, mark, machine.digest());
+        oracle.commitChecker().onInstalled(id, mark, machine.digest());
         clientele.serveReads(applied);
       }
       case Effect.Apply apply -> apply(apply);
@@ -347,13 +347,15 @@ final class RandomClusterServer implements ObservedServer {
 
   private void apply(Effect.Apply apply) {
     Entry entry = apply.entry();
-    PropertyViolationError.unless(entry.index() == ++applied, "Effects", "applies in order", entry);
+    PropertyViolationError.throwUnless(
+        entry.index() == ++applied, "Effects", "applies in order", entry);
     oracle.onCommit(status().orElseThrow(), entry);
     if (entry.kind() == Entry.Kind.COMMAND) {
-      TimestampedCommand stamped = CommitChecker.stamped(rules.executedAs(entry.payload(), id));
-      machine.passTimeTo(rules.sessionTime(stamped.timeNanos(), local()));
+      TimestampedCommand stamped =
+          CommitChecker.decodeCommand(rules.executedAs(entry.payload(), id));
+      machine.advanceTimeTo(rules.sessionTime(stamped.timeNanos(), local()));
       Reply reply = machine.apply(entry.index(), stamped.command());
-      oracle.ledger().onReply(id, entry, reply, machine::digest);
+      oracle.commitChecker().onReply(id, entry, reply, machine::digest);
       surroundings.applied(entry.index(), machine);
       clientele.applied(apply, reply);
     }

@@ -57,7 +57,7 @@ final class RecoveryCheck {
     for (RandomClusterServer server : cluster.servers()) {
       boolean follows =
           members.members().containsKey(server.id)
-              && MembershipChecker.fits(members, server.incarnation());
+              && MembershipChecker.matchesIncarnation(members, server.incarnation());
       if (follows && server.status().orElseThrow().commitIndex() != leader.log().lastIndex()) {
         return Optional.of("Liveness: a server lags " + server.status() + " behind " + leader);
       }

@@ -84,7 +84,7 @@ final class UnansweredRequests {
 
   void ask(int client, int process, ClientRequest request) {
     if (open.size() >= rules.maxPendingRequests(Integer.MAX_VALUE)) {
-      watch.onTurnedAway(open.size());
+      watch.onOverloadRejection(open.size());
     }
     long number = ++lastNumber;
     open.put(
@@ -94,8 +94,8 @@ final class UnansweredRequests {
             process,
             request,
             foreseen(request),
-            oracle.ledger().acknowledged(),
-            server.monotonic()));
+            oracle.commitChecker().acknowledgedIndex(),
+            server.monotonicNanos()));
     switch (request) {
       case ClientRequest.Propose(long ignored, Command command) -> propose(number, command);
       case ClientRequest.Read(long ignored, StateQuery query, boolean anywhere) ->
@@ -107,7 +107,7 @@ final class UnansweredRequests {
                 case ClusterAdminRequest.Change(MembershipChange change) ->
                     new Event.MembershipProposed(number, change);
                 case ClusterAdminRequest.Transfer(Optional<NodeId> target) -> {
-                  watch.leaderChecker().onTransferAsked(server);
+                  watch.leaderChecker().onTransferRequested(server);
                   yield new Event.TransferRequested(number, target);
                 }
               });
@@ -130,7 +130,7 @@ final class UnansweredRequests {
     if (alone && server.hasTakenUp(stamped, before.log().lastIndex())) {
       taken.add(number);
     } else if (alone && server.isUpToDate() && after.role() == Role.LEADER) {
-      watch.leaderChecker().onNotTaken(server);
+      watch.leaderChecker().onCommandRejected(server);
     }
   }
 
@@ -139,17 +139,18 @@ final class UnansweredRequests {
     apply
         .request()
         .ifPresent(number -> {
-          oracle.ledger().onAcknowledged(apply.entry().index());
+          oracle.commitChecker().onAcknowledged(apply.entry().index());
           Asked asked = take(number);
           Reply given = rules.answersWhatWasExecuted() ? reply : asked.foreseen().orElse(reply);
-          PropertyViolationError.unless(given.equals(reply), "Answers", given, "instead of", reply);
+          PropertyViolationError.throwUnless(
+              given.equals(reply), "Answers", given, "instead of", reply);
           respond(asked, new ClientResponse.Answered(asked.request().id(), given));
         });
   }
 
   void serve(Effect.ServeRead read) {
     Asked asked = take(read.request());
-    watch.leaderChecker().onServed(server, asked.at());
+    watch.leaderChecker().onReadServed(server, asked.at());
     reads.add(new Waiting(read, asked));
   }
 
@@ -161,19 +162,19 @@ final class UnansweredRequests {
       if (next.read().atIndex() <= applied) {
         waiting.remove();
         Asked asked = next.asked();
-        oracle.ledger().onRead(server.id, asked.floor(), next.read().atIndex(), applied);
+        oracle.commitChecker().onRead(server.id, asked.floor(), next.read().atIndex(), applied);
         respond(
             asked,
             asked.request()
                     instanceof ClientRequest.Read(long id, StateQuery query, boolean anywhere)
-                ? new ClientResponse.Answered(id, server.machine().ask(query))
+                ? new ClientResponse.Answered(id, server.machine().query(query))
                 : cluster(asked));
       }
     }
   }
 
   void refused(Effect.Reject reject) {
-    PropertyViolationError.unless(
+    PropertyViolationError.throwUnless(
         !taken.contains(reject.request()), "Outcomes", reject, "is in the log, but rejected");
     Asked asked = take(reject.request());
     respond(asked, new ClientResponse.Rejected(asked.request().id(), reject.leader()));
@@ -181,7 +182,7 @@ final class UnansweredRequests {
 
   void abandoned(Effect.Abandon abandon) {
     Asked asked = take(abandon.request());
-    PropertyViolationError.unless(
+    PropertyViolationError.throwUnless(
         !rules.reportsSuccessWhenDeposed() || asked.foreseen().isEmpty(),
         "Outcomes",
         abandon,
@@ -201,7 +202,7 @@ final class UnansweredRequests {
         instanceof
         ClientRequest.Administer(long ignored, ClusterAdminRequest.Change(MembershipChange done))) {
       Membership now = server.membership();
-      PropertyViolationError.unless(
+      PropertyViolationError.throwUnless(
           now.voters().containsAll(done.voters().keySet())
               && now.members().keySet().containsAll(done.learners().keySet())
               && Collections.disjoint(now.all(), done.leaving())

@@ -16,7 +16,7 @@ import minos.local.LocalProgram;
 /** Server processes whose speed is measured; they are stopped when it is closed. */
 abstract class BenchCluster implements AutoCloseable {
   static final int SERVERS = 3;
-  private static final int HTTP_MILLIS = 2000;
+  private static final int HTTP_TIMEOUT_MILLIS = 2000;
 
   final String name;
   final Path folder;
@@ -26,7 +26,9 @@ abstract class BenchCluster implements AutoCloseable {
   private long endedCpuNanos;
 
   /**
-   * @param folder working directory and folder for their output
+   * Creates a cluster without servers.
+   *
+   * @param folder the servers' working directory, which also holds their output
    */
   BenchCluster(String name, Path folder) {
     this.name = name;
@@ -34,22 +36,24 @@ abstract class BenchCluster implements AutoCloseable {
   }
 
   /**
+   * Measures throughput and latency under a load.
+   *
    * @throws IOException with a one-line message
    */
   abstract BenchResult measure(BenchLoad load) throws IOException;
 
   /** The body of the response to a GET request. */
-  static String get(String url) throws IOException {
+  static String httpGet(String url) throws IOException {
     URLConnection connection = URI.create(url).toURL().openConnection();
-    connection.setConnectTimeout(HTTP_MILLIS);
-    connection.setReadTimeout(HTTP_MILLIS);
+    connection.setConnectTimeout(HTTP_TIMEOUT_MILLIS);
+    connection.setReadTimeout(HTTP_TIMEOUT_MILLIS);
     try (InputStream in = connection.getInputStream()) {
       return new String(in.readAllBytes(), StandardCharsets.UTF_8);
     }
   }
 
   void start(String server, LocalProgram program) throws IOException {
-    running.put(server, program.in(folder).startInto(folder.resolve(server + ".log")));
+    running.put(server, program.inFolder(folder).startWithLog(folder.resolve(server + ".log")));
   }
 
   /** Kills a process with {@code kill -9}, and waits until it has ended. */
@@ -62,14 +66,16 @@ abstract class BenchCluster implements AutoCloseable {
   }
 
   /**
+   * Checks that all servers are running.
+   *
    * @throws IOException if a process has exited, with its last line of output
    */
   void requireRunning() throws IOException {
     for (Map.Entry<String, Process> process : running.entrySet()) {
       if (!process.getValue().isAlive()) {
-        List<String> said = Files.readAllLines(folder.resolve(process.getKey() + ".log"));
+        List<String> logLines = Files.readAllLines(folder.resolve(process.getKey() + ".log"));
         throw new IOException(
-            process.getKey() + " exited: " + (said.isEmpty() ? "" : said.getLast()));
+            process.getKey() + " exited: " + (logLines.isEmpty() ? "" : logLines.getLast()));
       }
     }
   }

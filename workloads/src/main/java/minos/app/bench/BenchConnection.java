@@ -39,13 +39,13 @@ final class BenchConnection implements AutoCloseable {
    * The start time of the outstanding request in each slot; {@code sequences} has the sequence
    * numbers.
    */
-  private long[] began = {};
+  private long[] startNanos = {};
 
   private long[] sequences = {};
   private long lastSequence;
-  private long asked;
+  private long requestCount;
   private int outstandingCount;
-  private Optional<ClientResponse> refusal = Optional.empty();
+  private Optional<ClientResponse> firstError = Optional.empty();
 
   /**
    * Connects, opens a session, and then waits for answers with the selector.
@@ -81,7 +81,7 @@ final class BenchConnection implements AutoCloseable {
         throw new EOFException("connection closed");
       }
       in.flip();
-      Optional<ClientResponse> response = next();
+      Optional<ClientResponse> response = readResponse();
       in.compact();
       if (response.isPresent()) {
         return response.get();
@@ -91,18 +91,18 @@ final class BenchConnection implements AutoCloseable {
 
   /** Sends the first request of each slot. */
   void begin(int slots, BenchLoad.Kind kind, long now) throws IOException {
-    began = new long[slots];
+    startNanos = new long[slots];
     sequences = new long[slots];
     outstandingCount = slots;
     for (int slot = 0; slot < slots; slot++) {
-      ask(slot, kind, now);
+      writeRequest(slot, kind, now);
     }
     flush();
   }
 
-  private void ask(int slot, BenchLoad.Kind kind, long now) throws IOException {
-    long id = slot + sequences.length * ++asked;
-    began[slot] = now;
+  private void writeRequest(int slot, BenchLoad.Kind kind, long now) throws IOException {
+    long id = slot + sequences.length * ++requestCount;
+    startNanos[slot] = now;
     switch (kind) {
       case PUT -> {
         sequences[slot] = ++lastSequence;
@@ -133,23 +133,24 @@ final class BenchConnection implements AutoCloseable {
    * @param kind kind of the next requests; empty to send none
    * @return number of failed requests
    */
-  long advance(Optional<BenchLoad.Kind> kind, long now, LatencySamples samples) throws IOException {
+  long processResponses(Optional<BenchLoad.Kind> kind, long now, LatencySamples samples)
+      throws IOException {
     if (channel.read(in) < 0) {
       throw new EOFException("a server closed its connection");
     }
     long failed = 0;
     in.flip();
-    for (Optional<ClientResponse> next = next(); next.isPresent(); next = next()) {
+    for (Optional<ClientResponse> next = readResponse(); next.isPresent(); next = readResponse()) {
       ClientResponse response = next.get();
       int slot = (int) (response.id() % sequences.length);
       sequences[slot] = 0;
-      samples.add(now - began[slot]);
+      samples.add(now - startNanos[slot]);
       if (!isSuccess(response)) {
         failed++;
-        refusal = refusal.or(() -> Optional.of(response));
+        firstError = firstError.or(() -> Optional.of(response));
       }
       if (kind.isPresent()) {
-        ask(slot, kind.get(), now);
+        writeRequest(slot, kind.get(), now);
       } else {
         outstandingCount--;
       }
@@ -160,8 +161,8 @@ final class BenchConnection implements AutoCloseable {
   }
 
   /** The first error response, if there was one. */
-  Optional<ClientResponse> refusal() {
-    return refusal;
+  Optional<ClientResponse> firstError() {
+    return firstError;
   }
 
   boolean isIdle() {
@@ -173,7 +174,7 @@ final class BenchConnection implements AutoCloseable {
         && (reply instanceof Reply.Done || reply instanceof Reply.Value);
   }
 
-  private Optional<ClientResponse> next() throws IOException {
+  private Optional<ClientResponse> readResponse() throws IOException {
     if (in.remaining() < Integer.BYTES
         || in.remaining() < Integer.BYTES + in.getInt(in.position())) {
       return Optional.empty();
@@ -182,7 +183,7 @@ final class BenchConnection implements AutoCloseable {
     in.get(frame);
     return FrameCodec.decode(frame) instanceof Frame.Answer(ClientResponse response)
         ? Optional.of(response)
-        : next();
+        : readResponse();
   }
 
   private void write(Frame frame) throws IOException {

@@ -17,24 +17,24 @@ import minos.history.read.HistoryReader;
 
 /** Names, writes and reads the histories of benchmarks. */
 final class BenchHistories {
-  private static final int OPERATIONS_A_KEY = 300;
+  private static final int OPERATIONS_PER_KEY = 300;
 
   private BenchHistories() {}
 
-  /** A history on as many objects as give each a few hundred operations. */
+  /** A history with enough keys that each gets a few hundred operations. */
   static HistoryShape onManyKeys(Kind kind, int operations, int clients) {
     return HistoryShape.of(kind, operations, clients)
-        .keys(Math.max(1, operations / OPERATIONS_A_KEY));
+        .keys(Math.max(1, operations / OPERATIONS_PER_KEY));
   }
 
-  static String words(String constant) {
+  static String displayName(String constant) {
     return constant.toLowerCase(Locale.ROOT).replace('_', ' ');
   }
 
   static String name(HistoryShape shape) {
     return "%s%s, %,d ops, %d clients%s%s%s"
         .formatted(
-            words(shape.kind().name()),
+            displayName(shape.kind().name()),
             shape.keys() > 1 ? " x" + shape.keys() : "",
             shape.operations(),
             shape.processes(),

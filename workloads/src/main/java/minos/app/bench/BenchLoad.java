@@ -10,7 +10,7 @@ import java.time.Duration;
  */
 record BenchLoad(Kind kind, int outstanding, Duration warmUp, Duration time) {
   /** Loads with at least this many unanswered requests use several connections. */
-  private static final int MANY = 64;
+  private static final int MULTI_CONNECTION_THRESHOLD = 64;
 
   private static final int CONNECTIONS = 4;
 
@@ -25,7 +25,7 @@ record BenchLoad(Kind kind, int outstanding, Duration warmUp, Duration time) {
 
   /** The number of connections. */
   int connections() {
-    return outstanding < MANY ? 1 : CONNECTIONS;
+    return outstanding < MULTI_CONNECTION_THRESHOLD ? 1 : CONNECTIONS;
   }
 
   /** The number of unanswered requests on each connection. */

@@ -7,12 +7,12 @@ import minos.cli.Console;
 /** Prints the figures of benchmarks, which look the same in every locale. */
 record BenchOutput(Console console) {
   @SuppressWarnings("AnnotateFormatMethod") // that annotation is not on the class path
-  void say(String format, Object... values) {
+  void printLine(String format, Object... values) {
     console.say(String.format(Locale.ROOT, format, values));
   }
 
   /** Prints the verdict on a history, and the milliseconds of its first and its best check. */
-  void row(String history, Validity validity, double first, double best) {
-    say("%-60s %-8s %9.1f %9.1f", history, validity, first, best);
+  void printRow(String history, Validity validity, double first, double best) {
+    printLine("%-60s %-8s %9.1f %9.1f", history, validity, first, best);
   }
 }

@@ -1,8 +1,8 @@
 package minos.app.bench;
 
+import static minos.app.bench.BenchHistories.displayName;
 import static minos.app.bench.BenchHistories.name;
 import static minos.app.bench.BenchHistories.onManyKeys;
-import static minos.app.bench.BenchHistories.words;
 
 import java.io.IOException;
 import java.nio.file.Path;
@@ -49,7 +49,7 @@ final class CheckBenchCommand implements Callable<Integer> {
 
   private static final int ROUNDS = 5;
   private static final double NANOS_PER_MILLI = 1e6;
-  private static final Duration CAP = Duration.ofSeconds(20);
+  private static final Duration CHECK_TIME_LIMIT = Duration.ofSeconds(20);
 
   private final BenchOutput out;
   private final RealTime clock = new RealTime();
@@ -115,7 +115,7 @@ final class CheckBenchCommand implements Callable<Integer> {
       return ExitCode.VALID;
     }
     Runtime runtime = Runtime.getRuntime();
-    out.say(
+    out.printLine(
         "heap limit %,d MB, %d processors; milliseconds of processor time for the first check in"
             + " this process, and for the best of several",
         runtime.maxMemory() >> 20, runtime.availableProcessors());
@@ -125,7 +125,7 @@ final class CheckBenchCommand implements Callable<Integer> {
     for (CrashedWritesGenerator.Kind kind : CrashedWritesGenerator.Kind.values()) {
       for (int crashed : new int[] {24, 1000}) {
         Columns history = Columns.of(CrashedWritesGenerator.of(crashed, kind, false));
-        String name = "writes of crashed clients: " + crashed + " " + words(kind.name());
+        String name = "writes of crashed clients: " + crashed + " " + displayName(kind.name());
         measure(name, Linearizability.ofRecorded(new Register()), history);
       }
     }
@@ -142,40 +142,49 @@ final class CheckBenchCommand implements Callable<Integer> {
   }
 
   private List<HistoryShape> shapes() {
-    int many = Math.min(ops, 100_000);
-    int some = Math.min(ops, 10_000);
+    int mediumOps = Math.min(ops, 100_000);
+    int smallOps = Math.min(ops, 10_000);
 
     List<HistoryShape> shapes = new ArrayList<>();
     shapes.add(onManyKeys(Kind.REGISTER, ops, 5));
     shapes.add(onManyKeys(Kind.REGISTER, ops, 20));
-    shapes.add(onManyKeys(Kind.REGISTER, ops, 20).reusing(5));
-    shapes.add(HistoryShape.of(Kind.REGISTER, ops, 100).crashing(0.01));
+    shapes.add(onManyKeys(Kind.REGISTER, ops, 20).withDistinctValues(5));
+    shapes.add(HistoryShape.of(Kind.REGISTER, ops, 100).withCrashRate(0.01));
     shapes.add(HistoryShape.of(Kind.REGISTER, ops, 20).falsified());
     for (int processes : new int[] {5, 20, 100}) {
-      HistoryShape few = HistoryShape.of(Kind.REGISTER, some, processes).reusing(5);
-      shapes.add(few);
-      shapes.add(few.crashing(0.01));
-      shapes.add(HistoryShape.of(Kind.REGISTER, many, processes).reusing(5));
+      HistoryShape fewValues =
+          HistoryShape.of(Kind.REGISTER, smallOps, processes).withDistinctValues(5);
+      shapes.add(fewValues);
+      shapes.add(fewValues.withCrashRate(0.01));
+      shapes.add(HistoryShape.of(Kind.REGISTER, mediumOps, processes).withDistinctValues(5));
     }
-    shapes.add(HistoryShape.of(Kind.REGISTER, some, 20).reusing(5).falsified());
-    shapes.add(HistoryShape.of(Kind.REGISTER, some, 20).reusing(5).crashing(0.001).falsified());
-    shapes.add(HistoryShape.of(Kind.REGISTER, some, 20).reusing(5).crashing(0.01).falsified());
+    shapes.add(HistoryShape.of(Kind.REGISTER, smallOps, 20).withDistinctValues(5).falsified());
+    shapes.add(
+        HistoryShape.of(Kind.REGISTER, smallOps, 20)
+            .withDistinctValues(5)
+            .withCrashRate(0.001)
+            .falsified());
+    shapes.add(
+        HistoryShape.of(Kind.REGISTER, smallOps, 20)
+            .withDistinctValues(5)
+            .withCrashRate(0.01)
+            .falsified());
     shapes.add(HistoryShape.of(Kind.LONG_QUEUE, ops, 20));
-    shapes.add(HistoryShape.of(Kind.QUEUE, ops, 20).crashing(0.01));
+    shapes.add(HistoryShape.of(Kind.QUEUE, ops, 20).withCrashRate(0.01));
     shapes.add(HistoryShape.of(Kind.SET, ops, 20));
-    shapes.add(HistoryShape.of(Kind.GROWING_SET, some, 20).crashing(0.01));
-    shapes.add(HistoryShape.of(Kind.GROWING_SET, some, 20).falsified());
+    shapes.add(HistoryShape.of(Kind.GROWING_SET, smallOps, 20).withCrashRate(0.01));
+    shapes.add(HistoryShape.of(Kind.GROWING_SET, smallOps, 20).falsified());
     for (Kind kind : List.of(Kind.STACK, Kind.PRIORITY_QUEUE, Kind.LOCK, Kind.SET, Kind.MAP)) {
-      HistoryShape plain = HistoryShape.of(kind, many, 10);
-      shapes.addAll(List.of(plain, plain.crashing(0.01), plain.falsified()));
+      HistoryShape plain = HistoryShape.of(kind, mediumOps, 10);
+      shapes.addAll(List.of(plain, plain.withCrashRate(0.01), plain.falsified()));
     }
 
-    shapes.add(onManyKeys(Kind.GROWING_TEXT, many, 10));
-    shapes.add(HistoryShape.of(Kind.GROWING_TEXT, some, 10));
-    shapes.add(HistoryShape.of(Kind.GROWING_TEXT, some / 10, 10).falsified());
+    shapes.add(onManyKeys(Kind.GROWING_TEXT, mediumOps, 10));
+    shapes.add(HistoryShape.of(Kind.GROWING_TEXT, smallOps, 10));
+    shapes.add(HistoryShape.of(Kind.GROWING_TEXT, smallOps / 10, 10).falsified());
     shapes.add(HistoryShape.of(Kind.GROWING_TEXT, Math.min(ops, 300), 50));
-    shapes.add(HistoryShape.of(Kind.GROWING_TEXT, some, 500));
-    shapes.add(HistoryShape.of(Kind.TEXT, some, 50));
+    shapes.add(HistoryShape.of(Kind.GROWING_TEXT, smallOps, 500));
+    shapes.add(HistoryShape.of(Kind.TEXT, smallOps, 50));
     return shapes;
   }
 
@@ -201,7 +210,8 @@ final class CheckBenchCommand implements Callable<Integer> {
       Columns history = HardTransactionGenerator.ofSnapshots(kind, ops, 20, 1);
       for (String level : List.of("read-atomic", "causal")) {
         measure(
-            "%s, %,d transactions that lose updates, %s".formatted(words(kind.name()), ops, level),
+            "%s, %,d transactions that lose updates, %s"
+                .formatted(displayName(kind.name()), ops, level),
             new IsolationChecker(Isolation.named(level).orElseThrow()),
             history);
       }
@@ -209,14 +219,17 @@ final class CheckBenchCommand implements Callable<Integer> {
   }
 
   /**
-   * @param readsEarly whether some transactions read old values, so that the history is not valid
+   * Measures the check of one transaction history.
+   *
+   * @param hasStaleReads whether some transactions read old values, so that the history is not
+   *     valid
    */
   private void measureTransactions(
-      HardTransactionGenerator.Kind kind, int count, boolean readsEarly) throws IOException {
-    Columns history = HardTransactionGenerator.of(kind, count, 20, readsEarly, 1);
-    String name = "transactions on %s, %,d, 20 clients".formatted(words(kind.name()), count);
+      HardTransactionGenerator.Kind kind, int count, boolean hasStaleReads) throws IOException {
+    Columns history = HardTransactionGenerator.of(kind, count, 20, hasStaleReads, 1);
+    String name = "transactions on %s, %,d, 20 clients".formatted(displayName(kind.name()), count);
     measure(
-        readsEarly ? name + ", early reads" : name,
+        hasStaleReads ? name + ", early reads" : name,
         new IsolationChecker(Isolation.STRICT_SERIALIZABLE),
         history);
     if (!ellePath.isEmpty()) {
@@ -229,16 +242,16 @@ final class CheckBenchCommand implements Callable<Integer> {
     double best = Double.MAX_VALUE;
     Verdict verdict = Verdict.unknown(name, "");
     for (int round = 0; round < ROUNDS; round++) {
-      long begin = CpuTime.nanos();
-      verdict = checker.check(history, new Budget(CAP, CpuTime::nanos));
-      double millis = (CpuTime.nanos() - begin) / NANOS_PER_MILLI;
+      long startNanos = CpuTime.nanos();
+      verdict = checker.check(history, new Budget(CHECK_TIME_LIMIT, CpuTime::nanos));
+      double millis = (CpuTime.nanos() - startNanos) / NANOS_PER_MILLI;
       first = round == 0 ? millis : first;
       best = Math.min(best, millis);
-      if (millis > CAP.toMillis() / 4.0) {
+      if (millis > CHECK_TIME_LIMIT.toMillis() / 4.0) {
         break;
       }
     }
-    out.row(name, verdict.validity(), first, best);
+    out.printRow(name, verdict.validity(), first, best);
   }
 
   /** Reads all logs first, so that only checking is measured. */
@@ -260,12 +273,12 @@ final class CheckBenchCommand implements Callable<Integer> {
     measureAll("with explanations, again", histories, checker);
   }
 
-  private void measureAll(String how, List<Columns> histories, Linearizability checker) {
-    long begin = clock.nanos();
+  private void measureAll(String label, List<Columns> histories, Linearizability checker) {
+    long startNanos = clock.nanos();
     for (Columns history : histories) {
-      Verdict unused = checker.check(history, new Budget(CAP, clock::nanos));
+      Verdict unused = checker.check(history, new Budget(CHECK_TIME_LIMIT, clock::nanos));
     }
-    double millis = (clock.nanos() - begin) / NANOS_PER_MILLI;
-    out.say("%d recorded logs, %s: %.1f ms", histories.size(), how, millis);
+    double millis = (clock.nanos() - startNanos) / NANOS_PER_MILLI;
+    out.printLine("%d recorded logs, %s: %.1f ms", histories.size(), label, millis);
   }
 }

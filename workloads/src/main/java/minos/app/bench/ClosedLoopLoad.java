@@ -31,6 +31,8 @@ final class ClosedLoopLoad implements AutoCloseable {
   private long failed;
 
   /**
+   * Opens the connections to a server.
+   *
    * @throws IOException also if this server is not the leader
    */
   ClosedLoopLoad(NodeId server, InetSocketAddress address, BenchLoad load, KeySequence keys)
@@ -47,6 +49,8 @@ final class ClosedLoopLoad implements AutoCloseable {
   }
 
   /**
+   * Runs the warm-up and then the measurement.
+   *
    * @param cpu CPU time used so far by servers and client, in nanoseconds
    */
   BenchResult measure(LongSupplier cpu) throws IOException {
@@ -54,9 +58,9 @@ final class ClosedLoopLoad implements AutoCloseable {
     LatencySamples ignored = runFor(load.warmUp());
     failed = 0;
     long cpuBefore = cpu.getAsLong();
-    long begun = systemNanos();
+    long startNanos = systemNanos();
     LatencySamples samples = runFor(load.time());
-    double seconds = (systemNanos() - begun) / 1e9;
+    double seconds = (systemNanos() - startNanos) / 1e9;
     long cpuNanos = cpu.getAsLong() - cpuBefore;
     drain();
     return BenchResult.of(samples, seconds, cpuNanos, failed);
@@ -72,21 +76,23 @@ final class ClosedLoopLoad implements AutoCloseable {
   void runWhile(BooleanSupplier condition, Supplier<LatencySamples> samples) throws IOException {
     begin();
     while (failed == 0 && condition.getAsBoolean()) {
-      turn(Optional.of(load.kind()), samples.get());
+      pollOnce(Optional.of(load.kind()), samples.get());
     }
     for (BenchConnection connection : connections) {
-      if (connection.refusal().isPresent()) {
-        throw new IOException(why(connection.refusal().get()));
+      if (connection.firstError().isPresent()) {
+        throw new IOException(describeFailure(connection.firstError().get()));
       }
     }
     drain();
   }
 
   /** Explains in one line why a request failed. */
-  static String why(ClientResponse refusal) {
+  static String describeFailure(ClientResponse refusal) {
     return switch (refusal) {
-      case ClientResponse.Rejected(long id, Optional<NodeId> next) -> leadershipLost(next);
-      case ClientResponse.Indeterminate(long id, Optional<NodeId> next) -> leadershipLost(next);
+      case ClientResponse.Rejected(long id, Optional<NodeId> newLeader) ->
+          leadershipLost(newLeader);
+      case ClientResponse.Indeterminate(long id, Optional<NodeId> newLeader) ->
+          leadershipLost(newLeader);
       case ClientResponse.NoSpace(long id) -> "the leader's disk is full";
       case ClientResponse.Answered(long id, Reply reply) ->
           "unexpected answer of the leader: " + reply;
@@ -97,9 +103,9 @@ final class ClosedLoopLoad implements AutoCloseable {
     };
   }
 
-  private static String leadershipLost(Optional<NodeId> next) {
+  private static String leadershipLost(Optional<NodeId> newLeader) {
     return "the leader lost its leadership"
-        + next.map(id -> " to " + id).orElse("")
+        + newLeader.map(id -> " to " + id).orElse("")
         + "; the machine is overloaded, try again when it is idle";
   }
 
@@ -113,7 +119,7 @@ final class ClosedLoopLoad implements AutoCloseable {
     LatencySamples samples = new LatencySamples();
     long end = systemNanos() + time.toNanos();
     while (systemNanos() < end) {
-      turn(Optional.of(load.kind()), samples);
+      pollOnce(Optional.of(load.kind()), samples);
     }
     return samples;
   }
@@ -126,15 +132,15 @@ final class ClosedLoopLoad implements AutoCloseable {
       if (systemNanos() > end) {
         throw new IOException("requests without an answer 5 s after the last one was sent");
       }
-      turn(Optional.empty(), ignored);
+      pollOnce(Optional.empty(), ignored);
     }
   }
 
-  private void turn(Optional<BenchLoad.Kind> kind, LatencySamples samples) throws IOException {
+  private void pollOnce(Optional<BenchLoad.Kind> kind, LatencySamples samples) throws IOException {
     selector.select(100);
     long now = systemNanos();
     for (SelectionKey key : selector.selectedKeys()) {
-      failed += ((BenchConnection) key.attachment()).advance(kind, now, samples);
+      failed += ((BenchConnection) key.attachment()).processResponses(kind, now, samples);
     }
     selector.selectedKeys().clear();
   }

@@ -18,10 +18,10 @@ import org.jspecify.annotations.Nullable;
  */
 final class EchoRingProtocol implements MessageProtocol {
   private static final String READY = "ready";
-  private static final String GUEST = "guest";
+  private static final String OUTSIDE_SENDER = "guest";
 
   private final List<String> nodes;
-  private @Nullable MessageNetwork post;
+  private @Nullable MessageNetwork messageNetwork;
 
   EchoRingProtocol(List<String> nodes) {
     this.nodes = nodes;
@@ -29,17 +29,21 @@ final class EchoRingProtocol implements MessageProtocol {
 
   @Override
   public void begin(MessageNetwork network) {
-    post = network;
+    messageNetwork = network;
   }
 
-  MessageNetwork post() {
-    return Objects.requireNonNull(post, "the cluster has not started");
+  MessageNetwork messageNetwork() {
+    return Objects.requireNonNull(messageNetwork, "the cluster has not started");
   }
 
-  /** Sends one message to the first program and waits until it has passed all programs. */
-  void sendAndReturn(Runnable answered) {
-    post().join(GUEST, message -> answered.run());
-    post().send(GUEST, nodes.getFirst(), JsonTrees.object().put(GUEST, true));
+  /**
+   * Sends one message from outside the ring to the first program, and runs the callback when its
+   * echo arrives.
+   */
+  void ping(Runnable onEcho) {
+    messageNetwork().join(OUTSIDE_SENDER, message -> onEcho.run());
+    messageNetwork()
+        .send(OUTSIDE_SENDER, nodes.getFirst(), JsonTrees.object().put(OUTSIDE_SENDER, true));
   }
 
   /**
@@ -51,7 +55,7 @@ final class EchoRingProtocol implements MessageProtocol {
       String node = nodes.get(number % nodes.size());
       ObjectNode message =
           JsonTrees.object().put("type", "append").put("term", 7).put("index", number);
-      post().send(next(node), node, message.put("entry", "put register 3 to " + number));
+      messageNetwork().send(next(node), node, message.put("entry", "put register 3 to " + number));
     }
   }
 
@@ -65,8 +69,8 @@ final class EchoRingProtocol implements MessageProtocol {
   }
 
   @Override
-  public List<String> command(List<String> words, String node, OptionalInt port) {
-    return words;
+  public List<String> command(List<String> userCommand, String node, OptionalInt port) {
+    return userCommand;
   }
 
   @Override
@@ -84,7 +88,8 @@ final class EchoRingProtocol implements MessageProtocol {
     if (message.has(READY)) {
       return new Interpretation.Ready();
     }
-    return new Interpretation.Forward(List.of(message.has(GUEST) ? GUEST : next(node)));
+    return new Interpretation.Forward(
+        List.of(message.has(OUTSIDE_SENDER) ? OUTSIDE_SENDER : next(node)));
   }
 
   @Override

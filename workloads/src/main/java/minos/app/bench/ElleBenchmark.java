@@ -21,7 +21,7 @@ import minos.text.BundledText;
 /**
  * Measures Elle in a JVM of its own.
  *
- * @param classPath with Elle and Clojure
+ * @param classPath a class path that contains Elle and Clojure
  */
 record ElleBenchmark(String classPath, BenchOutput out) {
   private static final String SCRIPT = "/minos/bench/elle.clj";
@@ -41,19 +41,20 @@ record ElleBenchmark(String classPath, BenchOutput out) {
       }
       CommandResult elle =
           LocalProgram.java()
-              .and("-cp", classPath, "clojure.main", script.toString())
-              .and(kind.name().toLowerCase(Locale.ROOT), file.toString(), String.valueOf(rounds))
-              .transfer(Duration.ofDays(1), Optional.empty(), Optional.of(answer));
+              .withArguments("-cp", classPath, "clojure.main", script.toString())
+              .withArguments(
+                  kind.name().toLowerCase(Locale.ROOT), file.toString(), String.valueOf(rounds))
+              .runRedirected(Duration.ofDays(1), Optional.empty(), Optional.of(answer));
       String[] words = Files.readString(answer).strip().split(" ", -1);
       if (words.length != 3) {
-        out.say(
+        out.printLine(
             "  Elle failed: %s", elle.output().lines().findFirst().orElse("it printed nothing"));
         return;
       }
       Validity validity =
           Map.of("true", Validity.VALID, "false", Validity.INVALID)
               .getOrDefault(words[0], Validity.UNKNOWN);
-      out.row(
+      out.printRow(
           "  the same with Elle, elapsed",
           validity,
           Double.parseDouble(words[1]),

@@ -14,7 +14,7 @@ import minos.local.LocalProgram;
 
 /** Starts three servers of the installed etcd with default settings, for comparison. */
 final class EtcdBenchCluster extends BenchCluster {
-  private static final Duration PATIENCE = Duration.ofSeconds(20);
+  private static final Duration ELECTION_WAIT = Duration.ofSeconds(20);
 
   private final H2loadClient client;
 
@@ -30,7 +30,7 @@ final class EtcdBenchCluster extends BenchCluster {
   }
 
   /** The required programs that are not on the PATH. */
-  static List<String> missing() {
+  static List<String> missingPrograms() {
     String path = System.getenv().getOrDefault("PATH", "");
     return Stream.of("etcd", "h2load")
         .filter(program -> LocalProgram.find(program, path).isEmpty())
@@ -68,14 +68,14 @@ final class EtcdBenchCluster extends BenchCluster {
 
   @Override
   BenchResult measure(BenchLoad load) throws IOException {
-    String leader = Retry.until("an etcd leader", PATIENCE, this::leader);
+    String leader = Retry.until("an etcd leader", ELECTION_WAIT, this::leader);
     long before = cpuNanos();
     Path log = client.run(leader, load);
     long spent = cpuNanos() - before + client.cpuNanos();
     // CPU time includes the warm-up, which the log leaves out.
     double share = (double) load.time().toNanos() / load.warmUp().plus(load.time()).toNanos();
     try (Stream<String> lines = Files.lines(log)) {
-      return H2loadClient.figure(lines, load, (long) (spent * share));
+      return H2loadClient.parseResult(lines, load, (long) (spent * share));
     }
   }
 
@@ -83,7 +83,7 @@ final class EtcdBenchCluster extends BenchCluster {
   private String leader() throws IOException {
     requireRunning();
     for (int server = 0; server < SERVERS; server++) {
-      if (get(url(server) + "/metrics").lines().anyMatch("etcd_server_is_leader 1"::equals)) {
+      if (httpGet(url(server) + "/metrics").lines().anyMatch("etcd_server_is_leader 1"::equals)) {
         return url(server);
       }
     }

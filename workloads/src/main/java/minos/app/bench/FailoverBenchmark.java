@@ -20,13 +20,14 @@ import minos.time.RealTime;
  * <p>The killed server is started again, and must catch up before the next kill.
  */
 record FailoverBenchmark(RaftServers servers) {
-  private static final Duration LIMIT = Duration.ofSeconds(30);
+  private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
   /** Returns the duration of each failover in nanoseconds. */
   LatencySamples run(int kills) throws IOException {
     LatencySamples samples = new LatencySamples();
     try (SocketClient client =
-        new SocketClient(servers.directory(), Credentials.NONE, LIMIT, 1, RealTime::systemNanos)) {
+        new SocketClient(
+            servers.addresses(), Credentials.NONE, TIMEOUT, 1, RealTime::systemNanos)) {
       for (int i = 0; i < kills; i++) {
         write(client, i);
         samples.add(killLeader(client, i));
@@ -36,12 +37,12 @@ record FailoverBenchmark(RaftServers servers) {
   }
 
   private long killLeader(SocketClient client, int number) throws IOException {
-    NodeId leader = Retry.until("a leader", LIMIT, servers::leader);
-    long begun = systemNanos();
+    NodeId leader = Retry.until("a leader", TIMEOUT, servers::leader);
+    long startNanos = systemNanos();
     servers.kill(leader.name());
     write(client, number);
-    long nanos = systemNanos() - begun;
-    servers.restart(leader, LIMIT);
+    long nanos = systemNanos() - startNanos;
+    servers.restart(leader, TIMEOUT);
     return nanos;
   }
 

@@ -18,9 +18,7 @@ final class H2loadClient {
   private final Path folder;
   private long cpuNanos;
 
-  /**
-   * @param folder folder for request bodies and logs
-   */
+  /** Creates a client that keeps request bodies and logs in the given folder. */
   H2loadClient(Path folder) {
     this.folder = folder;
   }
@@ -42,7 +40,7 @@ final class H2loadClient {
     Files.deleteIfExists(log);
     Files.write(body, grpc(request(load.kind())));
     await(
-        LocalProgram.of(command(url, load, body, log)).startInto(folder.resolve("h2load.log")),
+        LocalProgram.of(command(url, load, body, log)).startWithLog(folder.resolve("h2load.log")),
         load.warmUp().plus(load.time()).plusSeconds(30));
     if (!Files.exists(log)) {
       throw new IOException("h2load wrote no log");
@@ -93,7 +91,7 @@ final class H2loadClient {
    * Reads the log of {@code h2load}; its columns are start time, HTTP status, and duration in
    * microseconds.
    */
-  static BenchResult figure(Stream<String> log, BenchLoad load, long cpuNanos) {
+  static BenchResult parseResult(Stream<String> log, BenchLoad load, long cpuNanos) {
     LatencySamples samples = new LatencySamples();
     long failed = 0;
     for (String line : (Iterable<String>) log::iterator) {
@@ -112,9 +110,9 @@ final class H2loadClient {
    * key) of etcdserverpb.
    */
   private static byte[] request(BenchLoad.Kind kind) {
-    Encoder request = new Encoder().octet(0x0a).text(BenchLoad.KEY);
+    Encoder request = new Encoder().octet(0x0a).string(BenchLoad.KEY);
     return switch (kind) {
-      case PUT -> request.octet(0x12).text(BenchLoad.VALUE).toBytes();
+      case PUT -> request.octet(0x12).string(BenchLoad.VALUE).toBytes();
       case GET -> request.toBytes();
     };
   }

@@ -74,7 +74,7 @@ final class HarnessBenchCommand implements Callable<Integer> {
   private void measure(int ops, Path file) throws IOException {
     Files.writeString(file, "");
     RealTime time = new RealTime();
-    long begin = time.nanos();
+    long startNanos = time.nanos();
     long heap;
     try (HistoryWriter writer = new HistoryWriter(file);
         Cluster cluster = cluster(time)) {
@@ -83,16 +83,16 @@ final class HarnessBenchCommand implements Callable<Integer> {
       runner.run();
       heap = OnlineCheckBenchmark.bytesInUse();
     }
-    double seconds = (time.nanos() - begin) / NANOS_PER_SECOND;
-    out.say(
+    double seconds = (time.nanos() - startNanos) / NANOS_PER_SECOND;
+    out.printLine(
         "harness alone: %,d ops recorded in %.1f s = %,.0f ops/s; heap then %d MB; file %d MB",
         ops, seconds, ops / seconds, heap >> 20, Files.size(file) >> 20);
   }
 
   private static Cluster cluster(RealTime time) {
     InMemoryRegisterSystem system = new InMemoryRegisterSystem();
-    Deployment one = new Deployment(system.name(), World.SIM, 1, List.of(), "");
-    return system.start(new Setup("bench", one, SEED), time);
+    Deployment deployment = new Deployment(system.name(), World.SIM, 1, List.of(), "");
+    return system.start(new Setup("bench", deployment, SEED), time);
   }
 
   private static RunPlan plan(int ops) {
@@ -121,7 +121,7 @@ final class HarnessBenchCommand implements Callable<Integer> {
             new StoreMemory()),
         Duration.ofDays(1),
         RunTimeouts.DEFAULT,
-        RunPlan.Deep.NONE);
+        RunPlan.BackgroundPlan.NONE);
   }
 
   private static void append(HistoryWriter writer, Op op) {

@@ -97,11 +97,11 @@ final class HistoryReadBenchCommand implements Callable<Integer> {
     List<LatencySamples> times = files.stream().map(file -> new LatencySamples()).toList();
     for (int round = 0; round < ROUNDS; round++) {
       for (int file = 0; file < files.size(); file++) {
-        times.get(file).add(processorNanos(files.get(file)));
+        times.get(file).add(measureReadCpuNanos(files.get(file)));
       }
     }
     for (int file = 0; file < files.size(); file++) {
-      out.say(
+      out.printLine(
           "%-12s %,d operations read in %.0f ms of processor time, %.2f times that of EDN",
           files.get(file).getFileName(),
           ops,
@@ -110,26 +110,26 @@ final class HistoryReadBenchCommand implements Callable<Integer> {
     }
   }
 
-  private static long processorNanos(Path file) throws IOException {
-    long begin = CpuTime.nanos();
-    if (BenchHistories.read(file, FieldNames.USUAL).isEmpty()) {
+  private static long measureReadCpuNanos(Path file) throws IOException {
+    long startNanos = CpuTime.nanos();
+    if (BenchHistories.read(file, FieldNames.DEFAULT).isEmpty()) {
       throw new IllegalStateException(file + " has no operations");
     }
-    return CpuTime.nanos() - begin;
+    return CpuTime.nanos() - startNanos;
   }
 
   private void check(Path folder) throws IOException {
-    long begin = clock.nanos();
+    long startNanos = clock.nanos();
     CommandResult result =
         LocalProgram.java()
-            .and("-cp", System.getProperty("java.class.path"), Main.class.getName())
-            .and("check", folder.toString())
+            .withArguments("-cp", System.getProperty("java.class.path"), Main.class.getName())
+            .withArguments("check", folder.toString())
             .run(Duration.ofDays(1));
-    Duration took = Duration.ofNanos(clock.nanos() - begin);
+    Duration took = Duration.ofNanos(clock.nanos() - startNanos);
     if (!result.succeeded()) {
       throw new IllegalStateException("the check " + result.failure().replace('\n', ' '));
     }
-    out.say(
+    out.printLine(
         "a run's folder with %,d operations checked in %.1f s, from the start of Java to its"
             + " end",
         ops, took.toMillis() / 1e3);

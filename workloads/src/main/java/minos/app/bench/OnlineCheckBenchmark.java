@@ -24,18 +24,18 @@ import minos.time.RealTime;
 final class OnlineCheckBenchmark {
 
   /** Operations on each object that grows, such as a set. */
-  private static final int OPERATIONS_AN_OBJECT = 2_000;
+  private static final int OPERATIONS_PER_OBJECT = 2_000;
 
-  private static final int OPS_AT_ONCE = 4_096;
-  private static final int SOAK = 10;
+  private static final int BATCH_SIZE = 4_096;
+  private static final int SOAK_FACTOR = 10;
   private static final double NANOS_PER_MILLI = 1e6;
-  private static final Duration CAP = Duration.ofSeconds(20);
+  private static final Duration CHECK_TIME_LIMIT = Duration.ofSeconds(20);
 
   private final BenchOutput out;
   private final RealTime clock = new RealTime();
-  private final List<Op> waiting = new ArrayList<>();
+  private final List<Op> batch = new ArrayList<>();
   private long nanos;
-  private long keptMost;
+  private long peakRetainedEvents;
 
   OnlineCheckBenchmark(BenchOutput out) {
     this.out = out;
@@ -46,59 +46,60 @@ final class OnlineCheckBenchmark {
    * only while they are generated.
    */
   void measure(int ops) {
-    out.say(
+    out.printLine(
         "checked while operations arrive: milliseconds, most events held at once, heap used at "
             + "the end; then milliseconds to check the whole history afterwards");
-    measure(onManyKeys(Kind.REGISTER, ops, 20).crashing(0.001), true);
-    measure(HistoryShape.of(Kind.REGISTER, ops, 20).crashing(0.01), true);
-    measure(HistoryShape.of(Kind.REGISTER, ops, 100).crashing(0.01), true);
-    measure(HistoryShape.of(Kind.QUEUE, ops, 20).crashing(0.01), true);
-    measure(HistoryShape.of(Kind.SET, Math.min(ops, 100_000), 20).crashing(0.01), true);
-    int soak = Math.multiplyExact(SOAK, ops);
-    measure(onManyKeys(Kind.REGISTER, soak, 20).crashing(0.001), false);
+    measure(onManyKeys(Kind.REGISTER, ops, 20).withCrashRate(0.001), true);
+    measure(HistoryShape.of(Kind.REGISTER, ops, 20).withCrashRate(0.01), true);
+    measure(HistoryShape.of(Kind.REGISTER, ops, 100).withCrashRate(0.01), true);
+    measure(HistoryShape.of(Kind.QUEUE, ops, 20).withCrashRate(0.01), true);
+    measure(HistoryShape.of(Kind.SET, Math.min(ops, 100_000), 20).withCrashRate(0.01), true);
+    int soak = Math.multiplyExact(SOAK_FACTOR, ops);
+    measure(onManyKeys(Kind.REGISTER, soak, 20).withCrashRate(0.001), false);
     for (Kind kind : List.of(Kind.COUNTER, Kind.GROWING_SET, Kind.LIST)) {
-      int objects = Math.max(1, soak / OPERATIONS_AN_OBJECT);
-      measure(HistoryShape.of(kind, soak, 20).crashing(0.001).keys(objects), false);
+      int objects = Math.max(1, soak / OPERATIONS_PER_OBJECT);
+      measure(HistoryShape.of(kind, soak, 20).withCrashRate(0.001).keys(objects), false);
     }
   }
 
-  private void measure(HistoryShape shape, boolean afterwards) {
+  private void measure(HistoryShape shape, boolean comparesOffline) {
     nanos = 0;
-    keptMost = 0;
+    peakRetainedEvents = 0;
     LinearizabilityMonitor monitor =
         LinearizabilityMonitor.ofRecorded(shape.kind().model(), Long.MAX_VALUE);
     HardHistoryGenerator.record(
         shape,
         op -> {
-          waiting.add(op);
-          if (waiting.size() == OPS_AT_ONCE) {
-            take(monitor);
+          batch.add(op);
+          if (batch.size() == BATCH_SIZE) {
+            feedBatch(monitor);
           }
         });
-    take(monitor);
+    feedBatch(monitor);
     long bytes = bytesInUse();
-    long begin = clock.nanos();
+    long startNanos = clock.nanos();
     Validity validity = monitor.close().validity();
-    nanos += clock.nanos() - begin;
-    out.say(
+    nanos += clock.nanos() - startNanos;
+    out.printLine(
         "%-60s %-8s %9.1f %,9d kept %,5d MB %s",
         BenchHistories.name(shape),
         validity,
         nanos / NANOS_PER_MILLI,
-        keptMost,
+        peakRetainedEvents,
         bytes >> 20,
-        afterwards ? String.format(Locale.ROOT, "%9.1f", millisAfterwards(shape)) : "");
+        comparesOffline ? String.format(Locale.ROOT, "%9.1f", measureOfflineMillis(shape)) : "");
   }
 
-  private void take(LinearizabilityMonitor monitor) {
-    long begin = clock.nanos();
-    for (Op op : waiting) {
-      var unused = monitor.take(op);
-      LinearizabilityMonitor.Progress now = monitor.progress();
-      keptMost = Math.max(keptMost, now.events() - now.judged());
+  private void feedBatch(LinearizabilityMonitor monitor) {
+    long startNanos = clock.nanos();
+    for (Op op : batch) {
+      var unused = monitor.accept(op);
+      LinearizabilityMonitor.Progress progress = monitor.progress();
+      peakRetainedEvents =
+          Math.max(peakRetainedEvents, progress.events() - progress.checkedEvents());
     }
-    nanos += clock.nanos() - begin;
-    waiting.clear();
+    nanos += clock.nanos() - startNanos;
+    batch.clear();
   }
 
   /** The size of the heap after a garbage collection. */
@@ -107,12 +108,12 @@ final class OnlineCheckBenchmark {
     return Runtime.getRuntime().totalMemory() - Runtime.getRuntime().freeMemory();
   }
 
-  private double millisAfterwards(HistoryShape shape) {
+  private double measureOfflineMillis(HistoryShape shape) {
     Columns history = HardHistoryGenerator.of(shape);
-    long begin = clock.nanos();
+    long startNanos = clock.nanos();
     var unused =
         Linearizability.ofRecorded(shape.kind().model())
-            .check(history, new Budget(CAP, clock::nanos));
-    return (clock.nanos() - begin) / NANOS_PER_MILLI;
+            .check(history, new Budget(CHECK_TIME_LIMIT, clock::nanos));
+    return (clock.nanos() - startNanos) / NANOS_PER_MILLI;
   }
 }

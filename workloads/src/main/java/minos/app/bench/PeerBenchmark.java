@@ -38,7 +38,7 @@ record PeerBenchmark(Console console, Optional<String> peer) {
   private static final int ROUNDS = 3;
 
   private static final double NANOS_PER_MILLI = 1e6;
-  private static final Duration CAP = Duration.ofSeconds(5);
+  private static final Duration CHECK_TIME_LIMIT = Duration.ofSeconds(5);
 
   /** One check of a file. */
   private interface Check {
@@ -58,7 +58,9 @@ record PeerBenchmark(Console console, Optional<String> peer) {
   }
 
   /**
-   * @param operationsMax of a history
+   * Measures all histories, and prints a row for each.
+   *
+   * @param operationsMax the maximum number of operations in a history
    */
   void measure(int operationsMax) throws IOException, BadArguments {
     BadArguments.unless(
@@ -75,7 +77,7 @@ record PeerBenchmark(Console console, Optional<String> peer) {
         console.say(row(BenchHistories.name(shape), shape.kind().model(), file));
       }
       for (SampleObject<?> object : SampleObject.all()) {
-        measureOwnModel(object, Math.min(operationsMax, 2_500), file);
+        measureCustomModel(object, Math.min(operationsMax, 2_500), file);
       }
     } finally {
       Files.delete(file);
@@ -83,21 +85,21 @@ record PeerBenchmark(Console console, Optional<String> peer) {
   }
 
   private static List<HistoryShape> shapes(int operationsMax) {
-    int many = Math.min(operationsMax, 100_000);
-    int some = Math.min(operationsMax, 10_000);
+    int mediumOps = Math.min(operationsMax, 100_000);
+    int smallOps = Math.min(operationsMax, 10_000);
     return List.of(
-        onManyKeys(Kind.REGISTER, many, 5),
-        onManyKeys(Kind.REGISTER, many, 20),
-        HistoryShape.of(Kind.REGISTER, some, 20),
-        HistoryShape.of(Kind.REGISTER, some, 5).reusing(5),
-        HistoryShape.of(Kind.REGISTER, some, 20).reusing(5),
-        HistoryShape.of(Kind.REGISTER, some, 20).reusing(5).falsified(),
-        HistoryShape.of(Kind.GROWING_TEXT, Math.min(some, 300), 10),
-        onManyKeys(Kind.GROWING_TEXT, some, 10),
-        HistoryShape.of(Kind.TEXT, Math.min(some, 1_712), 50));
+        onManyKeys(Kind.REGISTER, mediumOps, 5),
+        onManyKeys(Kind.REGISTER, mediumOps, 20),
+        HistoryShape.of(Kind.REGISTER, smallOps, 20),
+        HistoryShape.of(Kind.REGISTER, smallOps, 5).withDistinctValues(5),
+        HistoryShape.of(Kind.REGISTER, smallOps, 20).withDistinctValues(5),
+        HistoryShape.of(Kind.REGISTER, smallOps, 20).withDistinctValues(5).falsified(),
+        HistoryShape.of(Kind.GROWING_TEXT, Math.min(smallOps, 300), 10),
+        onManyKeys(Kind.GROWING_TEXT, smallOps, 10),
+        HistoryShape.of(Kind.TEXT, Math.min(smallOps, 1_712), 50));
   }
 
-  private void measureOwnModel(SampleObject<?> object, int operations, Path file)
+  private void measureCustomModel(SampleObject<?> object, int operations, Path file)
       throws IOException, BadArguments {
     for (int percent : new int[] {0, 2}) {
       for (boolean isWrong : new boolean[] {false, true}) {
@@ -113,42 +115,47 @@ record PeerBenchmark(Console console, Optional<String> peer) {
   }
 
   private String row(String name, Model<?> model, Path file) throws IOException, BadArguments {
-    Timing own = best(() -> byMinos(model, file));
-    String row = "%-60s".formatted(name) + own.cells();
+    Timing minosTiming = measureFastest(() -> checkWithMinos(model, file));
+    String row = "%-60s".formatted(name) + minosTiming.cells();
     if (peer.isEmpty()) {
       return row;
     }
     String command = peer.get().replace("{model}", model.name());
-    Timing other = best(() -> byPeer(command, file));
-    return row + "  " + other.cells() + (own.contradicts(other) ? "   the verdicts differ" : "");
+    Timing peerTiming = measureFastest(() -> checkWithPeer(command, file));
+    return row
+        + "  "
+        + peerTiming.cells()
+        + (minosTiming.contradicts(peerTiming) ? "   the verdicts differ" : "");
   }
 
-  private Timing best(Check check) throws IOException, BadArguments {
+  private Timing measureFastest(Check check) throws IOException, BadArguments {
     Validity validity = Validity.UNKNOWN;
     long best = Long.MAX_VALUE;
-    for (int round = 0; round < ROUNDS && (round == 0 || best < CAP.toNanos() / 2); round++) {
-      long begin = RealTime.systemNanos();
+    for (int round = 0;
+        round < ROUNDS && (round == 0 || best < CHECK_TIME_LIMIT.toNanos() / 2);
+        round++) {
+      long startNanos = RealTime.systemNanos();
       validity = check.run();
-      best = Math.min(best, RealTime.systemNanos() - begin);
+      best = Math.min(best, RealTime.systemNanos() - startNanos);
     }
     return new Timing(validity, best);
   }
 
-  private Validity byMinos(Model<?> model, Path file) throws IOException {
+  private Validity checkWithMinos(Model<?> model, Path file) throws IOException {
     Linearizability checker = Linearizability.ofRecorded(model).brief();
     return checker
         .check(
-            BenchHistories.read(file, FieldNames.USUAL.forOwnModel(!Models.isBuiltIn(model))),
-            new Budget(CAP, RealTime::systemNanos))
+            BenchHistories.read(file, FieldNames.DEFAULT.forCustomModel(!Models.isBuiltIn(model))),
+            new Budget(CHECK_TIME_LIMIT, RealTime::systemNanos))
         .validity();
   }
 
-  private static Validity byPeer(String command, Path file) throws BadArguments {
+  private static Validity checkWithPeer(String command, Path file) throws BadArguments {
     String script = "exec 2>/dev/null; " + command.replace("{}", "\"$1\"");
     CommandResult result =
         LocalProgram.of("sh", "-c", script, "sh", file.toString())
-            .transfer(CAP, Optional.empty(), Optional.empty());
-    BadArguments.unless(!result.lacksProgram(), "--peer: the shell cannot start " + command);
+            .runRedirected(CHECK_TIME_LIMIT, Optional.empty(), Optional.empty());
+    BadArguments.unless(!result.isProgramMissing(), "--peer: the shell cannot start " + command);
     return result.succeeded()
         ? Validity.VALID
         : result.exit() == 1 ? Validity.INVALID : Validity.UNKNOWN;

@@ -40,11 +40,8 @@ final class RaftBenchCommand implements Callable<Integer> {
   private static final int MAX_KEYS = 9_000_000;
   private static final double NANOS_PER_MILLI = 1e6;
 
-  /**
-   * The length of the warm-up for puts, and also of that for reads, as a multiple of one
-   * measurement.
-   */
-  private static final int WARM_UP_FIGURES = 3;
+  /** The warm-ups for puts and for reads each last this many times as long as one measurement. */
+  private static final int WARM_UP_FACTOR = 3;
 
   private static final Duration CORE_TIME = Duration.ofSeconds(2);
 
@@ -107,7 +104,7 @@ final class RaftBenchCommand implements Callable<Integer> {
     try {
       double ignored = new RaftCoreBenchmark().run(CORE_TIME, clock::nanos); // warm-up
       double steps = new RaftCoreBenchmark().run(CORE_TIME, clock::nanos);
-      out.say("protocol core alone: %,.0f steps per second in one thread", steps);
+      out.printLine("protocol core alone: %,.0f steps per second in one thread", steps);
       measure(folder);
       return ExitCode.VALID;
     } catch (IOException e) {
@@ -128,7 +125,7 @@ final class RaftBenchCommand implements Callable<Integer> {
               + MAX_KEYS);
     }
     BadArguments.unless(Files.isDirectory(data), "--data " + data + ": no such folder");
-    List<String> missing = EtcdBenchCluster.missing();
+    List<String> missing = EtcdBenchCluster.missingPrograms();
     if (etcd && !missing.isEmpty()) {
       throw new BadArguments(
           "--etcd: missing on the PATH: "
@@ -138,19 +135,19 @@ final class RaftBenchCommand implements Callable<Integer> {
   }
 
   private void measure(Path folder) throws IOException {
-    out.say("data in %s (%s)", folder, Files.getFileStore(folder).type());
+    out.printLine("data in %s (%s)", folder, Files.getFileStore(folder).type());
     try (RaftServers servers = new RaftServers(folder);
-        EtcdBenchCluster other = new EtcdBenchCluster(folder)) {
+        EtcdBenchCluster etcdCluster = new EtcdBenchCluster(folder)) {
       List<BenchCluster> systems = new ArrayList<>();
       servers.startAll();
       systems.add(servers);
       if (etcd) {
-        other.startAll();
-        systems.add(other);
+        etcdCluster.startAll();
+        systems.add(etcdCluster);
       }
       Duration time = Duration.ofSeconds(seconds);
       SystemComparisonBenchmark bench = new SystemComparisonBenchmark(systems, out);
-      bench.warmUp(time.multipliedBy(WARM_UP_FIGURES));
+      bench.warmUp(time.multipliedBy(WARM_UP_FACTOR));
       bench.run(outstanding, time, rounds);
       if (keys > 0) {
         new ManyKeysBenchmark(servers, out).run(keys);
@@ -164,7 +161,7 @@ final class RaftBenchCommand implements Callable<Integer> {
   private void reportFailover(LatencySamples samples) {
     double median = samples.percentile(50) / NANOS_PER_MILLI;
     double p99 = samples.percentile(99) / NANOS_PER_MILLI;
-    out.say(
+    out.printLine(
         "failover, %d kills: median %.0f ms, p99 %.0f ms (%.1f and %.1f election timeouts of %d"
             + " ms)",
         samples.size(),

@@ -22,13 +22,13 @@ import minos.raft.Role;
  * disk.
  */
 final class RaftCoreBenchmark {
-  private static final int AT_ONCE = 1000;
+  private static final int BATCH_SIZE = 1000;
   private static final Payload COMMAND = new Payload(new byte[256]);
 
-  private record Due(NodeId server, Event event) {}
+  private record PendingEvent(NodeId server, Event event) {}
 
   private final Map<NodeId, RaftCore> cores = new LinkedHashMap<>();
-  private final Deque<Due> due = new ArrayDeque<>();
+  private final Deque<PendingEvent> pendingEvents = new ArrayDeque<>();
   private long steps;
   private long requests;
   private long virtualNanos;
@@ -46,23 +46,26 @@ final class RaftCoreBenchmark {
   /** Returns the steps per second of all three servers together. */
   double run(Duration time, LongSupplier clock) {
     NodeId leader = elect();
-    long begun = clock.getAsLong();
-    long end = begun + time.toNanos();
+    long startNanos = clock.getAsLong();
+    long end = startNanos + time.toNanos();
     steps = 0;
     while (clock.getAsLong() < end) {
-      for (int i = 0; i < AT_ONCE; i++) {
-        due.add(new Due(leader, new Event.Proposed(++requests, COMMAND)));
-        settle();
+      for (int i = 0; i < BATCH_SIZE; i++) {
+        pendingEvents.add(new PendingEvent(leader, new Event.Proposed(++requests, COMMAND)));
+        drainEvents();
       }
     }
-    return steps * 1e9 / (clock.getAsLong() - begun);
+    return steps * 1e9 / (clock.getAsLong() - startNanos);
   }
 
   private NodeId elect() {
     while (true) {
       virtualNanos += Duration.ofMillis(10).toNanos();
-      cores.keySet().forEach(server -> due.add(new Due(server, new Event.Tick(virtualNanos))));
-      settle();
+      cores
+          .keySet()
+          .forEach(
+              server -> pendingEvents.add(new PendingEvent(server, new Event.Tick(virtualNanos))));
+      drainEvents();
       for (Map.Entry<NodeId, RaftCore> core : cores.entrySet()) {
         if (core.getValue().status().role() == Role.LEADER) {
           return core.getKey();
@@ -71,9 +74,9 @@ final class RaftCoreBenchmark {
     }
   }
 
-  private void settle() {
-    while (!due.isEmpty()) {
-      Due next = due.removeFirst();
+  private void drainEvents() {
+    while (!pendingEvents.isEmpty()) {
+      PendingEvent next = pendingEvents.removeFirst();
       RaftCore core = cores.get(next.server());
       if (core != null) {
         steps++;
@@ -83,14 +86,14 @@ final class RaftCoreBenchmark {
   }
 
   /**
-   * Queues the event that an effect causes; the end of a write goes to the front, so that a message
-   * leaves after the write before it.
+   * Queues the event that an effect causes. A completed write goes to the front, so that a message
+   * is delivered only after the preceding write.
    */
   private void carryOut(NodeId from, Effect effect) {
     if (effect instanceof Effect.Send send) {
-      due.addLast(new Due(send.to(), new Event.Received(from, send.message())));
+      pendingEvents.addLast(new PendingEvent(send.to(), new Event.Received(from, send.message())));
     } else if (effect instanceof Effect.Write write) {
-      due.addFirst(new Due(from, new Event.Persisted(write.number())));
+      pendingEvents.addFirst(new PendingEvent(from, new Event.Persisted(write.number())));
     }
   }
 }

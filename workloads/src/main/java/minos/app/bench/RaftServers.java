@@ -30,10 +30,10 @@ final class RaftServers extends BenchCluster {
   private static final List<String> JAVA_OPTIONS =
       List.of("-XX:+UseG1GC", "-Xms256m", "-Xmx" + MAX_HEAP, "-Xss512k");
 
-  private static final Duration PATIENCE = Duration.ofSeconds(30);
+  private static final Duration LEADER_TIMEOUT = Duration.ofSeconds(30);
 
   private final Map<NodeId, InetSocketAddress> addresses = new LinkedHashMap<>();
-  private final Map<NodeId, String> admin = new LinkedHashMap<>();
+  private final Map<NodeId, String> adminAddresses = new LinkedHashMap<>();
 
   RaftServers(Path folder) throws IOException {
     super("minos", folder);
@@ -41,7 +41,7 @@ final class RaftServers extends BenchCluster {
       NodeId server = new NodeId("n" + (i + 1));
       addresses.put(
           server, new InetSocketAddress(InetAddress.getLoopbackAddress(), FreePorts.find()));
-      admin.put(server, LOCALHOST + ":" + FreePorts.find());
+      adminAddresses.put(server, LOCALHOST + ":" + FreePorts.find());
     }
   }
 
@@ -55,10 +55,10 @@ final class RaftServers extends BenchCluster {
     start(
         server.name(),
         LocalProgram.java()
-            .and(JAVA_OPTIONS)
-            .and("-cp", classPath(), "minos.node.NodeMain", "--id", server.name())
-            .and("--peers", peers(), "--data", folder.resolve(server.name()).toString())
-            .and("--admin", Objects.requireNonNull(admin.get(server))));
+            .withArguments(JAVA_OPTIONS)
+            .withArguments("-cp", classPath(), "minos.node.NodeMain", "--id", server.name())
+            .withArguments("--peers", peers(), "--data", folder.resolve(server.name()).toString())
+            .withArguments("--admin", Objects.requireNonNull(adminAddresses.get(server))));
   }
 
   private static String classPath() {
@@ -77,17 +77,17 @@ final class RaftServers extends BenchCluster {
   /** Finds the leader in the status of the servers. */
   NodeId leader() throws IOException {
     requireRunning();
-    StringBuilder silent = new StringBuilder();
+    StringBuilder errors = new StringBuilder();
     for (NodeId server : addresses.keySet()) {
       try {
         if (status(server).path("role").asText().equalsIgnoreCase("leader")) {
           return server;
         }
       } catch (IOException e) {
-        silent.append(", ").append(server).append(" does not answer: ").append(e.getMessage());
+        errors.append(", ").append(server).append(" does not answer: ").append(e.getMessage());
       }
     }
-    throw new IOException("there is no leader" + silent);
+    throw new IOException("there is no leader" + errors);
   }
 
   /** Whether any server is taking a snapshot. */
@@ -121,7 +121,7 @@ final class RaftServers extends BenchCluster {
   }
 
   private JsonNode status(NodeId server) throws IOException {
-    return JSON.readTree(get("http://" + admin.get(server) + "/status"));
+    return JSON.readTree(httpGet("http://" + adminAddresses.get(server) + "/status"));
   }
 
   @Override
@@ -136,7 +136,7 @@ final class RaftServers extends BenchCluster {
   ClosedLoopLoad connect(BenchLoad load, KeySequence keys) throws IOException {
     return Retry.until(
         "a leader that opens sessions",
-        PATIENCE,
+        LEADER_TIMEOUT,
         () -> {
           NodeId leader = leader();
           return new ClosedLoopLoad(
@@ -150,7 +150,7 @@ final class RaftServers extends BenchCluster {
     long ignored = Retry.until(server + " to catch up", limit, () -> requireCaughtUp(server));
   }
 
-  Map<NodeId, InetSocketAddress> directory() {
+  Map<NodeId, InetSocketAddress> addresses() {
     return addresses;
   }
 }

@@ -20,11 +20,11 @@ import minos.time.CpuTime;
 final class RepeatedValueBenchmark {
   private static final int VALUES = 5;
   private static final int[] CLIENTS = {20, 50, 100};
-  private static final double[] CRASHED = {0.001, 0.003, 0.01};
+  private static final double[] CRASH_RATES = {0.001, 0.003, 0.01};
   private static final int[] OPERATIONS = {10_000, 100_000};
-  private static final int FALSIFIED_EACH = 4;
+  private static final int FALSIFY_EVERY_NTH = 4;
   private static final double NANOS_PER_MILLI = 1e6;
-  private static final Duration CAP = Duration.ofSeconds(10);
+  private static final Duration CHECK_TIME_LIMIT = Duration.ofSeconds(10);
 
   private final BenchOutput out;
   private final List<Double> millis = new ArrayList<>();
@@ -41,7 +41,7 @@ final class RepeatedValueBenchmark {
     }
     if (!millis.isEmpty()) {
       Collections.sort(millis);
-      out.say(
+      out.printLine(
           "%d registers with %d values, 20 to 100 clients, 0.1 to 1 %% crashed: median %.1f ms,"
               + " slowest %.1f ms, %d unknown after %d s",
           millis.size(),
@@ -49,7 +49,7 @@ final class RepeatedValueBenchmark {
           millis.get(millis.size() / 2),
           millis.getLast(),
           undecided,
-          CAP.toSeconds());
+          CHECK_TIME_LIMIT.toSeconds());
     }
   }
 
@@ -57,28 +57,29 @@ final class RepeatedValueBenchmark {
     int turn = seed / CLIENTS.length;
     return HistoryShape.of(
             Kind.REGISTER,
-            OPERATIONS[turn / CRASHED.length % OPERATIONS.length],
+            OPERATIONS[turn / CRASH_RATES.length % OPERATIONS.length],
             CLIENTS[seed % CLIENTS.length])
-        .reusing(VALUES)
-        .crashing(CRASHED[turn % CRASHED.length])
+        .withDistinctValues(VALUES)
+        .withCrashRate(CRASH_RATES[turn % CRASH_RATES.length])
         .seed(seed);
   }
 
   private void measure(HistoryShape shape) {
     Columns history = history(shape);
     Linearizability checker = Linearizability.ofRecorded(shape.kind().model()).brief();
-    long begin = CpuTime.nanos();
-    Validity validity = checker.check(history, new Budget(CAP, CpuTime::nanos)).validity();
-    millis.add((CpuTime.nanos() - begin) / NANOS_PER_MILLI);
+    long startNanos = CpuTime.nanos();
+    Validity validity =
+        checker.check(history, new Budget(CHECK_TIME_LIMIT, CpuTime::nanos)).validity();
+    millis.add((CpuTime.nanos() - startNanos) / NANOS_PER_MILLI);
     if (validity == Validity.UNKNOWN) {
       undecided++;
-      out.say("unknown: %s, seed %d", BenchHistories.name(shape), shape.seed());
+      out.printLine("unknown: %s, seed %d", BenchHistories.name(shape), shape.seed());
     }
   }
 
   /** Generates a history; one in four has a result that is certainly wrong, if that is possible. */
   private static Columns history(HistoryShape shape) {
-    if (shape.seed() % FALSIFIED_EACH == 0) {
+    if (shape.seed() % FALSIFY_EVERY_NTH == 0) {
       try {
         return HardHistoryGenerator.of(shape.falsified());
       } catch (IllegalArgumentException e) {

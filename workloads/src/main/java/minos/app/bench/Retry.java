@@ -15,10 +15,12 @@ final class Retry {
   private Retry() {}
 
   /**
-   * @param what what to wait for: {@code a leader}
+   * Retries a task until it succeeds, and returns its result.
+   *
+   * @param description the awaited condition, for the error message, such as {@code a leader}
    * @throws IOException with the last failure, when the limit is reached
    */
-  static <T> T until(String what, Duration limit, Callable<T> task) throws IOException {
+  static <T> T until(String description, Duration limit, Callable<T> task) throws IOException {
     long end = systemNanos() + limit.toNanos();
     while (true) {
       try {
@@ -27,7 +29,7 @@ final class Retry {
         if (systemNanos() > end) {
           throw new IOException(
               "gave up after %s s of waiting for %s: %s"
-                  .formatted(limit.toSeconds(), what, e.getMessage()),
+                  .formatted(limit.toSeconds(), description, e.getMessage()),
               e);
         }
       }

@@ -58,9 +58,9 @@ final class RouterBenchCommand implements Callable<Integer> {
         MessagingProgramCluster.start(ring, new Setup("bench", deployment, 1), clock);
     try (cluster) {
       boolean[] answered = {false};
-      ring.sendAndReturn(() -> answered[0] = true);
+      ring.ping(() -> answered[0] = true);
       clock.runUntil(() -> answered[0]);
-      out.say(
+      out.printLine(
           "router: %d programs answer %s after they were started",
           PROGRAMS, Durations.readable(clock.nanos()));
       ring.start(MESSAGES);
@@ -71,16 +71,17 @@ final class RouterBenchCommand implements Callable<Integer> {
   }
 
   private void measure(EchoRingProtocol ring, RealTime clock) {
-    long messages = ring.post().betweenNodes();
-    long begun = clock.nanos();
+    long messages = ring.messageNetwork().nodeMessageCount();
+    long startNanos = clock.nanos();
     long cpuBefore = BenchCluster.cpuNanos(ProcessHandle.current());
     clock.await(time, () -> false);
-    long nanos = clock.nanos() - begun;
+    long nanos = clock.nanos() - startNanos;
     long cpuNanos = BenchCluster.cpuNanos(ProcessHandle.current()) - cpuBefore;
-    long carried = ring.post().betweenNodes() - messages;
-    out.say(
+    long relayedMessages = ring.messageNetwork().nodeMessageCount() - messages;
+    out.printLine(
         "router: %,.0f messages per second between programs, each logged; %.1f us of processor time"
             + " per message in Minos",
-        carried * NANOS_PER_SECOND / nanos, cpuNanos / NANOS_PER_MICRO / Math.max(1, carried));
+        relayedMessages * NANOS_PER_SECOND / nanos,
+        cpuNanos / NANOS_PER_MICRO / Math.max(1, relayedMessages));
   }
 }

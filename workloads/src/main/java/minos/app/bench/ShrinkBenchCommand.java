@@ -73,7 +73,7 @@ final class ShrinkBenchCommand implements Callable<Integer> {
       description =
           "Detector that must find the failure: invariant, history, node or liveness (default:"
               + " ${DEFAULT-VALUE}).")
-  private BugDetector judge = BugDetector.HISTORY;
+  private BugDetector detector = BugDetector.HISTORY;
 
   @Option(
       names = "--seeds",
@@ -100,7 +100,7 @@ final class ShrinkBenchCommand implements Callable<Integer> {
   public Integer call() throws BadArguments, ClusterFailed {
     SystemUnderTest system = extensions.system(RunDescription.EMPTY.get(RunOptions.SYSTEM));
     InstalledExtensions.requireFlaws(flaws, system);
-    List<String> all = flaws.isEmpty() ? visible(system) : flaws;
+    List<String> all = flaws.isEmpty() ? detectableFlaws(system) : flaws;
     console.say(
         TABLE.line("flaw", "on", "operations", "faults", "nodes", "clients", "ends at", "took"));
     for (String flaw : all) {
@@ -110,7 +110,7 @@ final class ShrinkBenchCommand implements Callable<Integer> {
       console.say("no run failed");
       return ExitCode.UNKNOWN;
     }
-    long operations = median(RunSchedule::operations);
+    long operations = median(RunSchedule::operationCount);
     long faults = median(schedule -> schedule.faults().size());
     console.say(
         "median of %d flaws: %d operations, %d faults, %d nodes, %d clients, %s"
@@ -124,9 +124,9 @@ final class ShrinkBenchCommand implements Callable<Integer> {
     return operations <= OPERATIONS_MAX && faults <= FAULTS_MAX ? ExitCode.VALID : ExitCode.UNKNOWN;
   }
 
-  private List<String> visible(SystemUnderTest system) {
+  private List<String> detectableFlaws(SystemUnderTest system) {
     return system.flaws().keySet().stream()
-        .filter(flaw -> judge != BugDetector.HISTORY || isSeenByClients(flaw, system))
+        .filter(flaw -> detector != BugDetector.HISTORY || isSeenByClients(flaw, system))
         .sorted()
         .toList();
   }
@@ -136,56 +136,56 @@ final class ShrinkBenchCommand implements Callable<Integer> {
   }
 
   private void shrink(String flaw, SystemUnderTest system) throws ClusterFailed {
-    List<Workload> served =
+    List<Workload> supportedWorkloads =
         extensions.workloads().stream()
             .filter(workload -> system.refuses(workload.name()).isEmpty())
             .toList();
     for (String faults : FAULTS) {
-      for (Workload workload : served) {
+      for (Workload workload : supportedWorkloads) {
         for (int seed = 1; seed <= seeds; seed++) {
           Test test = test(flaw, workload, faults, seed, system);
           SimulatedRun run = SimulatedRun.of(test, workload, system);
           History history = new History(run.history());
-          Optional<FailureReproducer.Reproduction> found =
+          Optional<FailureReproducer.Reproduction> reproduction =
               FailureReproducer.reproduce(
                       test, history, run.faults(), workload, system, () -> false)
-                  .filter(it -> it.failing().detector() == judge);
-          if (found.isPresent()) {
-            shrink(flaw, workload.name() + ", " + faults + ", seed " + seed, found.get());
+                  .filter(it -> it.reproducer().detector() == detector);
+          if (reproduction.isPresent()) {
+            shrink(flaw, workload.name() + ", " + faults + ", seed " + seed, reproduction.get());
             return;
           }
         }
       }
     }
-    int runs = FAULTS.size() * served.size() * seeds;
+    int runs = FAULTS.size() * supportedWorkloads.size() * seeds;
     console.say(TABLE.line(flaw, "none of " + runs + " runs failed"));
   }
 
-  private void shrink(String flaw, String on, FailureReproducer.Reproduction found) {
-    long begun = clock.nanos();
-    RunSchedule whole = found.schedule();
-    RunSchedule least =
+  private void shrink(String flaw, String runLabel, FailureReproducer.Reproduction reproduction) {
+    long startNanos = clock.nanos();
+    RunSchedule original = reproduction.schedule();
+    RunSchedule minimal =
         new Shrinker(
-                whole,
+                original,
                 new SimulatedTrials(
-                    found.failing(),
-                    () -> clock.nanos() - begun > budget.toNanos(),
+                    reproduction.reproducer(),
+                    () -> clock.nanos() - startNanos > budget.toNanos(),
                     Runtime.getRuntime().availableProcessors()),
-                found.failing().system().tellsWhoLeads(),
+                reproduction.reproducer().system().tellsWhoLeads(),
                 false,
                 (what, before, after, trials) -> {})
             .run();
-    shrunk.add(least);
+    shrunk.add(minimal);
     console.say(
         TABLE.line(
             flaw,
-            on,
-            whole.operations() + " to " + least.operations(),
-            whole.faults().size() + " to " + least.faults().size(),
-            whole.nodes() + " to " + least.nodes(),
-            whole.clients() + " to " + least.clients(),
-            Durations.readable(least.end()),
-            Durations.readable(clock.nanos() - begun)));
+            runLabel,
+            original.operationCount() + " to " + minimal.operationCount(),
+            original.faults().size() + " to " + minimal.faults().size(),
+            original.nodes() + " to " + minimal.nodes(),
+            original.clients() + " to " + minimal.clients(),
+            Durations.readable(minimal.end()),
+            Durations.readable(clock.nanos() - startNanos)));
   }
 
   private static Test test(

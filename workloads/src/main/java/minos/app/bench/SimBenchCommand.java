@@ -73,7 +73,7 @@ final class SimBenchCommand implements Callable<Integer> {
   private final InstalledExtensions extensions;
 
   @Mixin
-  private RunOptionsMixin typed =
+  private RunOptionsMixin runOptions =
       new RunOptionsMixin(
           RunOptions.allBut(
               RunOptions.FAIL_FAST, RunOptions.CHECK_BUDGET, RunOptions.CHECK_MEMORY));
@@ -94,7 +94,7 @@ final class SimBenchCommand implements Callable<Integer> {
       description =
           "Number of seeds to run twice, to compare their histories byte by byte (default:"
               + " ${DEFAULT-VALUE}).")
-  private int twice;
+  private int repeatedSeeds;
 
   SimBenchCommand(Console console, InstalledExtensions extensions) {
     this.console = console;
@@ -103,27 +103,27 @@ final class SimBenchCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws BadArguments, IOException, FileAccessException, ClusterFailed {
-    RunDescription options = typed.values().withDefault(RunOptions.IN, World.SIM);
+    RunDescription options = runOptions.values().withDefault(RunOptions.IN, World.SIM);
     BadArguments.unless(
         options.get(RunOptions.IN).hasVirtualTime(),
         "--in %s: this benchmark runs in the simulation only; drop --in"
             .formatted(options.get(RunOptions.IN).label()));
     ResolvedRun run = ResolvedRun.of(options, extensions);
     BadArguments.unless(runs >= 1, "--runs " + runs + ": must be at least 1");
-    BadArguments.unless(twice >= 1, "--twice " + twice + ": must be at least 1");
+    BadArguments.unless(repeatedSeeds >= 1, "--twice " + repeatedSeeds + ": must be at least 1");
     Path folder = Files.createTempDirectory("minos-bench-");
     try {
       RunRequest first =
           run.request(World.SIM, options.find(RunOptions.SEED).orElse(FIRST_SEED), folder);
-      Validity oneByOne = oneByOne(first);
-      Validity together = together(first);
-      return isRepeated(first.test()) ? ExitCode.of(oneByOne.and(together)) : ExitCode.FAILED;
+      Validity oneByOne = runSequentially(first);
+      Validity parallel = runInParallel(first);
+      return checkDeterminism(first.test()) ? ExitCode.of(oneByOne.and(parallel)) : ExitCode.FAILED;
     } finally {
       Folders.delete(folder);
     }
   }
 
-  private Validity oneByOne(RunRequest first) throws FileAccessException, ClusterFailed {
+  private Validity runSequentially(RunRequest first) throws FileAccessException, ClusterFailed {
     List<RepeatedRuns.Result> results = new ArrayList<>();
     new RepeatedRuns(first, runs, 1, RunListener.NONE).run(results::add);
     List<Long> nanos = results.stream().map(RepeatedRuns.Result::nanos).sorted().toList();
@@ -138,12 +138,12 @@ final class SimBenchCommand implements Callable<Integer> {
     return worst(results);
   }
 
-  private Validity together(RunRequest first) throws FileAccessException, ClusterFailed {
+  private Validity runInParallel(RunRequest first) throws FileAccessException, ClusterFailed {
     int threads = Runtime.getRuntime().availableProcessors();
     List<RepeatedRuns.Result> results = new ArrayList<>();
-    long begun = clock.nanos();
+    long startNanos = clock.nanos();
     new RepeatedRuns(first, runs, threads, RunListener.NONE).run(results::add);
-    long perMinute = Math.round(runs * NANOS_PER_MINUTE / Math.max(1, clock.nanos() - begun));
+    long perMinute = Math.round(runs * NANOS_PER_MINUTE / Math.max(1, clock.nanos() - startNanos));
     say("%s at a time: %s runs per minute".formatted(threads, perMinute));
     return worst(results);
   }
@@ -151,41 +151,41 @@ final class SimBenchCommand implements Callable<Integer> {
   /**
    * The result of running a seed twice.
    *
-   * @param digest of the history, in hex; empty if the two histories differ
+   * @param digest the SHA-256 of the history, in hex; empty if the two histories differ
    * @param steps protocol steps of the nodes in each run
    * @param nanos real time of one run
    */
-  private record Repeated(Optional<String> digest, long steps, long nanos) {}
+  private record RepeatResult(Optional<String> digest, long steps, long nanos) {}
 
   /**
    * Runs each seed twice, in memory. Prints a digest of all histories, to compare with other
    * machines and JDKs.
    */
-  private boolean isRepeated(Test test) throws BadArguments {
+  private boolean checkDeterminism(Test test) throws BadArguments {
     Workload workload = extensions.workload(test.clients().workload());
     SystemUnderTest system = extensions.system(test.deployment().system());
-    List<Repeated> seeds =
-        IntStream.range(0, twice)
+    List<RepeatResult> seeds =
+        IntStream.range(0, repeatedSeeds)
             .parallel()
-            .mapToObj(number -> repeated(test.withSeed(test.seed() + number), workload, system))
+            .mapToObj(number -> runTwice(test.withSeed(test.seed() + number), workload, system))
             .toList();
-    long steps = seeds.stream().mapToLong(Repeated::steps).sum();
-    long nanos = Math.max(1, seeds.stream().mapToLong(Repeated::nanos).sum());
+    long steps = seeds.stream().mapToLong(RepeatResult::steps).sum();
+    long nanos = Math.max(1, seeds.stream().mapToLong(RepeatResult::nanos).sum());
     say("%,d protocol steps per second and thread".formatted(Math.round(steps * 1e9 / nanos)));
-    long others = seeds.stream().filter(seed -> seed.digest().isEmpty()).count();
+    long mismatches = seeds.stream().filter(seed -> seed.digest().isEmpty()).count();
     MessageDigest all = Sha256.newDigest();
     seeds.forEach(seed -> all.update(seed.digest().orElse("").getBytes(StandardCharsets.US_ASCII)));
     say(
-        "%,d seeds twice: ".formatted(twice)
-            + (others == 0
+        "%,d seeds twice: ".formatted(repeatedSeeds)
+            + (mismatches == 0
                 ? "equal histories each time; sha256 of all: "
                     + HexFormat.of().formatHex(all.digest())
-                : others + " gave DIFFERENT histories"));
-    return others == 0;
+                : mismatches + " gave DIFFERENT histories"));
+    return mismatches == 0;
   }
 
   /** Runs a seed once to count protocol steps, and once to measure the time. */
-  private Repeated repeated(Test test, Workload workload, SystemUnderTest system) {
+  private RepeatResult runTwice(Test test, Workload workload, SystemUnderTest system) {
     try {
       // The messages that nodes receive are a lower bound of their protocol steps.
       List<String> nodes = test.nodeNames();
@@ -199,12 +199,12 @@ final class SimBenchCommand implements Callable<Integer> {
               steps.increment();
             }
           };
-      String counted = digest(SimulatedRun.of(test, workload, system, counter));
-      long begun = clock.nanos();
+      String firstDigest = digest(SimulatedRun.of(test, workload, system, counter));
+      long startNanos = clock.nanos();
       SimulatedRun run = SimulatedRun.of(test, workload, system);
-      long nanos = clock.nanos() - begun;
-      Optional<String> digest = Optional.of(digest(run)).filter(counted::equals);
-      return new Repeated(digest, steps.sum(), nanos);
+      long nanos = clock.nanos() - startNanos;
+      Optional<String> digest = Optional.of(digest(run)).filter(firstDigest::equals);
+      return new RepeatResult(digest, steps.sum(), nanos);
     } catch (ClusterFailed e) {
       throw new IllegalStateException(e);
     }

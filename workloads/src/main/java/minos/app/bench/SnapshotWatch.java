@@ -11,7 +11,7 @@ import minos.time.Polling;
 /** Observes on its own thread whether any server is taking a snapshot. */
 final class SnapshotWatch implements AutoCloseable {
   /** Whether a snapshot is in progress at one moment. */
-  enum Moment {
+  enum Phase {
     QUIET,
     SNAPSHOT,
 
@@ -19,12 +19,12 @@ final class SnapshotWatch implements AutoCloseable {
     UNKNOWN
   }
 
-  private static final Duration STEP = Duration.ofMillis(50);
+  private static final Duration POLL_INTERVAL = Duration.ofMillis(50);
   private static final long UNKNOWN_NANOS = TimeUnit.SECONDS.toNanos(1);
 
   private final RaftServers servers;
 
-  private volatile Moment now = Moment.UNKNOWN;
+  private volatile Phase currentPhase = Phase.UNKNOWN;
   private final AtomicLong quietNanos = new AtomicLong();
   private final AtomicLong busyNanos = new AtomicLong();
   private volatile boolean closed;
@@ -34,11 +34,14 @@ final class SnapshotWatch implements AutoCloseable {
     Thread.ofPlatform().daemon().name("snapshot-watch").start(this::watch);
   }
 
-  Moment now() {
-    return now;
+  Phase currentPhase() {
+    return currentPhase;
   }
 
-  /** Whether it has seen so much time with a snapshot in progress, and also without one. */
+  /**
+   * Whether the observed time with a snapshot in progress, and the time without one, have each
+   * reached this duration.
+   */
   boolean hasSeenBothFor(Duration time) {
     return Math.min(quietNanos.get(), busyNanos.get()) >= time.toNanos();
   }
@@ -47,18 +50,18 @@ final class SnapshotWatch implements AutoCloseable {
     long before = systemNanos();
     long lastBusy = before - UNKNOWN_NANOS;
     while (!closed) {
-      Polling.pause(STEP);
+      Polling.pause(POLL_INTERVAL);
       Attempt<Boolean> answer = Attempt.at(servers::isTakingSnapshot);
       long time = systemNanos();
       if (answer instanceof Attempt.Succeeded<Boolean>(Boolean isBusy) && isBusy) {
         lastBusy = time;
         busyNanos.addAndGet(time - before);
-        now = Moment.SNAPSHOT;
+        currentPhase = Phase.SNAPSHOT;
       } else if (answer instanceof Attempt.Failed || time - lastBusy < UNKNOWN_NANOS) {
-        now = Moment.UNKNOWN;
+        currentPhase = Phase.UNKNOWN;
       } else {
         quietNanos.addAndGet(time - before);
-        now = Moment.QUIET;
+        currentPhase = Phase.QUIET;
       }
       before = time;
     }

@@ -43,7 +43,7 @@ record SystemComparisonBenchmark(List<BenchCluster> systems, BenchOutput out) {
     }
     List<BenchResult> medians = figures.values().stream().map(BenchResult::median).toList();
     for (int i = 0; i < systems.size(); i++) {
-      out.say(
+      out.printLine(
           "%s %4d outstanding  %-6s %s",
           load.kind().name().toLowerCase(Locale.ROOT),
           load.outstanding(),
@@ -53,7 +53,7 @@ record SystemComparisonBenchmark(List<BenchCluster> systems, BenchOutput out) {
     if (medians.size() > 1) {
       BenchResult ours = medians.getFirst();
       BenchResult theirs = medians.get(1);
-      out.say(
+      out.printLine(
           "%29s %.2f times the throughput at %.2f times the p99 latency",
           "", ours.opsPerSecond() / theirs.opsPerSecond(), ours.p99() / theirs.p99());
     }

@@ -5,8 +5,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.stream.LongStream;
-import minos.app.course.CourseReport.Asked;
-import minos.app.course.CourseReport.Done;
+import minos.app.course.CourseReport.PlannedTest;
+import minos.app.course.CourseReport.TestOutcome;
 import minos.cli.ArgumentChecks;
 import minos.cli.BadArguments;
 import minos.cli.Console;
@@ -109,8 +109,8 @@ public final class CourseCommand implements Callable<Integer> {
           "--seeds must be at least 1, --parallel 1 to %s, not %s, %s"
               .formatted(PARALLEL_MAX, seeds, parallel));
     }
-    List<String> words = words();
-    List<Asked> all = asked(CourseTestLoader.of(tests));
+    List<String> programCommand = programCommand();
+    List<PlannedTest> all = planTests(CourseTestLoader.of(tests));
     results.prepare(console);
     console.say(
         "course CS3700: %s, %d at a time".formatted(CourseReport.count(all.size()), parallel));
@@ -119,20 +119,20 @@ public final class CourseCommand implements Callable<Integer> {
     RunSeries runs = new RunSeries();
     ConsoleTestRun.onInterrupt(status, "no further test begins", runs::stop, runs::removeClusters);
     CourseReport report = new CourseReport(console);
-    report.heading();
+    report.printHeading();
     List<FileAccessException> failures = new ArrayList<>();
     runs.runAll(
         all,
         parallel,
-        asked -> run(asked, words, runs, listener),
-        done -> {
+        planned -> run(planned, programCommand, runs, listener),
+        result -> {
           status.clear();
           try {
-            report.print(done);
+            report.print(result);
           } catch (FileAccessException e) {
             failures.add(e);
           }
-          if (done.scored().isEmpty() && done.asked().equals(all.getFirst())) {
+          if (result.scored().isEmpty() && result.planned().equals(all.getFirst())) {
             runs.stop(); // the program would not start for the others either
           }
         });
@@ -143,31 +143,34 @@ public final class CourseCommand implements Callable<Integer> {
     return ExitCode.of(report.worst(all.size()));
   }
 
-  private Done run(Asked asked, List<String> words, RunSeries runs, RunListener listener)
+  private TestOutcome run(
+      PlannedTest planned, List<String> programCommand, RunSeries runs, RunListener listener)
       throws FileAccessException {
-    Test test = CourseTestBuilder.test(asked.course(), asked.seed(), words);
+    Test test = CourseTestBuilder.test(planned.course(), planned.seed(), programCommand);
     RunRequest request =
         RunRequest.of(test, ObjectWorkloads.READ_WRITE, new Cs3700(), results.folder());
     try {
       FinishedRun finished = runs.execute(request, listener);
-      return new Done(asked, Optional.of(ScoredRun.of(asked.course(), asked.seed(), finished)), "");
+      return new TestOutcome(
+          planned, Optional.of(ScoredRun.of(planned.course(), planned.seed(), finished)), "");
     } catch (ClusterFailed e) {
-      return new Done(asked, Optional.empty(), String.valueOf(e.getMessage()));
+      return new TestOutcome(planned, Optional.empty(), String.valueOf(e.getMessage()));
     }
   }
 
-  private List<String> words() throws BadArguments {
+  private List<String> programCommand() throws BadArguments {
     BadArguments.unless(
         !program.isBlank(),
         "--program is empty; give the command of a replica, such as ./3700kvstore");
     return ArgumentChecks.parsed("--program " + program + ": ", () -> CommandSplitter.of(program));
   }
 
-  private List<Asked> asked(List<CourseTestConfiguration> courses) {
+  private List<PlannedTest> planTests(List<CourseTestConfiguration> courses) {
     return courses.stream()
         .flatMap(course -> {
           long first = seed == null ? course.seed() : seed;
-          return LongStream.range(first, first + seeds).mapToObj(each -> new Asked(course, each));
+          return LongStream.range(first, first + seeds)
+              .mapToObj(each -> new PlannedTest(course, each));
         })
         .toList();
   }

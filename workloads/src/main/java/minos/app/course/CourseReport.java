@@ -24,22 +24,22 @@ final class CourseReport {
 
   private final Console console;
   private final List<Validity> verdicts = new ArrayList<>();
-  private final Map<Grade, Integer> tiers = new EnumMap<>(Grade.class);
+  private final Map<Grade, Integer> gradeCounts = new EnumMap<>(Grade.class);
 
   /** A test to run, and its random seed. */
-  record Asked(CourseTestConfiguration course, long seed) {}
+  record PlannedTest(CourseTestConfiguration course, long seed) {}
 
   /** The result of a test: its scores, or the reason why there are none. */
-  record Done(Asked asked, Optional<ScoredRun> scored, String failure) {}
+  record TestOutcome(PlannedTest planned, Optional<ScoredRun> scored, String failure) {}
 
   CourseReport(Console console) {
     this.console = console;
   }
 
-  void heading() {
+  void printHeading() {
     List<Object> titles = new ArrayList<>(List.of("test", "seed", "verdict"));
     Stream.of(CourseMetric.values()).map(CourseMetric::title).forEach(titles::add);
-    row(titles);
+    printRow(titles);
   }
 
   static String count(int tests) {
@@ -51,21 +51,21 @@ final class CourseReport {
     return course.name().substring(course.name().lastIndexOf('/') + 1);
   }
 
-  void print(Done done) throws FileAccessException {
-    if (done.scored().isEmpty()) {
+  void print(TestOutcome result) throws FileAccessException {
+    if (result.scored().isEmpty()) {
       verdicts.add(Validity.UNKNOWN);
-      row(List.of(name(done.asked().course()), done.asked().seed(), "UNKNOWN"));
-      console.say("  why     " + done.failure());
+      printRow(List.of(name(result.planned().course()), result.planned().seed(), "UNKNOWN"));
+      console.say("  why     " + result.failure());
       return;
     }
-    ScoredRun run = done.scored().get();
+    ScoredRun run = result.scored().get();
     verdicts.add(run.validity());
-    run.tiers().values().forEach(grade -> tiers.merge(grade, 1, Integer::sum));
+    run.tiers().values().forEach(grade -> gradeCounts.merge(grade, 1, Integer::sum));
     List<Object> cells =
         new ArrayList<>(
             List.of(name(run.course()), run.seed(), VerdictLine.verdict(run.validity())));
-    Stream.of(CourseMetric.values()).map(measure -> cell(run, measure)).forEach(cells::add);
-    row(cells);
+    Stream.of(CourseMetric.values()).map(metric -> cell(run, metric)).forEach(cells::add);
+    printRow(cells);
     run.shortfalls().forEach(line -> console.say("  why     " + line));
     RunReport report = RunReportWriter.write(run.finished());
     if (run.finished().verdict().validity() != Validity.VALID) {
@@ -73,46 +73,47 @@ final class CourseReport {
     }
   }
 
-  private static String cell(ScoredRun run, CourseMetric measure) {
-    double value = run.scores().of(measure);
+  private static String cell(ScoredRun run, CourseMetric metric) {
+    double value = run.scores().of(metric);
     String shown =
-        measure == CourseMetric.MEDIAN_LATENCY
+        metric == CourseMetric.MEDIAN_LATENCY
             ? Double.isInfinite(value) ? "none" : String.format(Locale.ROOT, "%.2f ms", 1e3 * value)
             : String.format(Locale.ROOT, "%,.0f", value);
-    Grade grade = run.tiers().get(measure);
+    Grade grade = run.tiers().get(metric);
     return grade == null ? shown : shown + " (" + grade.number() + ")";
   }
 
-  private void row(List<Object> cells) {
+  private void printRow(List<Object> cells) {
     console.say(TABLE.line(cells.toArray()));
   }
 
   /**
    * Prints the totals.
    *
-   * @param asked number of planned tests
+   * @param plannedCount number of planned tests
    */
-  void printTotals(int asked) {
+  void printTotals(int plannedCount) {
     String graded =
         Stream.of(Grade.values())
             .map(grade ->
-                "%s (%d) %d".formatted(grade.words(), grade.number(), tiers.getOrDefault(grade, 0)))
+                "%s (%d) %d"
+                    .formatted(grade.label(), grade.number(), gradeCounts.getOrDefault(grade, 0)))
             .collect(Collectors.joining(", "));
     console.say("scores: " + graded);
     console.say(
         "%s: %d passed, %d not linearizable, %d unknown"
             .formatted(
-                verdicts.size() == asked
-                    ? count(asked)
-                    : "stopped after " + verdicts.size() + " of " + count(asked),
+                verdicts.size() == plannedCount
+                    ? count(plannedCount)
+                    : "stopped after " + verdicts.size() + " of " + count(plannedCount),
                 Collections.frequency(verdicts, Validity.VALID),
                 Collections.frequency(verdicts, Validity.INVALID),
                 Collections.frequency(verdicts, Validity.UNKNOWN)));
   }
 
   /** The worst verdict of all planned tests; a test that did not run counts as unknown. */
-  Validity worst(int asked) {
+  Validity worst(int plannedCount) {
     Validity seen = verdicts.stream().reduce(Validity.VALID, Validity::and);
-    return verdicts.size() == asked ? seen : seen.and(Validity.UNKNOWN);
+    return verdicts.size() == plannedCount ? seen : seen.and(Validity.UNKNOWN);
   }
 }

@@ -39,12 +39,14 @@ final class CourseTestBuilder {
   private static final int CLIENTS = 8;
   private static final int KEYS_MAX = 20;
   private static final int REQUESTS_PER_KEY = 10;
-  private static final double NANOS = 1e9;
+  private static final double NANOS_PER_SECOND = 1e9;
   private static final double PERMILLE = 1000;
 
   private CourseTestBuilder() {}
 
   /**
+   * Builds the test for a configuration and a seed.
+   *
    * @param program command line of a replica
    */
   static Test test(CourseTestConfiguration course, long seed, List<String> program) {
@@ -55,10 +57,10 @@ final class CourseTestBuilder {
             .running(program)
             .numberedFrom(Cs3700.FIRST_NODE),
         new ClientPlan("read-write", CLIENTS, 0, keys)
-            .doing(requests(course.load(), keys, new Seed(seed).child("requests"))),
+            .withOps(requests(course.load(), keys, new Seed(seed).child("requests"))),
         new FaultSelection(
             script.map(FaultScript::labels).orElse(List.of()), script, FaultTiming.DEFAULT),
-        Duration.ofNanos(end(course.load()) + nanos(1)),
+        Duration.ofNanos(endNanos(course.load()) + nanos(1)),
         seed);
   }
 
@@ -66,23 +68,27 @@ final class CourseTestBuilder {
    * Creates the requests; as in the course, no key is read before it is written, since some
    * replicas redirect such reads.
    */
-  private static OpScript requests(Load asked, int keys, Seed seed) {
-    double each = asked.lifetime() / asked.requests();
+  private static OpScript requests(Load configuredLoad, int keys, Seed seed) {
+    double secondsPerRequest = configuredLoad.lifetime() / configuredLoad.requests();
     List<Op> load = new ArrayList<>();
     Set<Long> written = new HashSet<>();
-    Seed chance = seed;
-    for (int request = 0; request < asked.requests(); request++) {
-      long key = chance.child("key").below(keys);
-      boolean reads = !written.add(key) && chance.child("mix").uniform() < asked.mix();
+    Seed requestSeed = seed;
+    for (int request = 0; request < configuredLoad.requests(); request++) {
+      long key = requestSeed.child("key").below(keys);
+      boolean reads =
+          !written.add(key) && requestSeed.child("mix").uniform() < configuredLoad.mix();
       load.add(
           new Invocation(reads ? "read" : "write", key, reads ? null : (Long) (request + 1L))
-              .op(request, nanos(asked.startWait() + request * each), request % CLIENTS));
-      chance = chance.next();
+              .op(
+                  request,
+                  nanos(configuredLoad.startWait() + request * secondsPerRequest),
+                  request % CLIENTS));
+      requestSeed = requestSeed.next();
     }
     // Keeps the test running until its end; like the final reads, it does not count.
-    load.add(read(asked.requests(), end(asked), 0));
-    List<Op> finals = LongStream.range(0, keys).mapToObj(key -> read(0, 0, key)).toList();
-    return new OpScript(load, finals);
+    load.add(read(configuredLoad.requests(), endNanos(configuredLoad), 0));
+    List<Op> finalReads = LongStream.range(0, keys).mapToObj(key -> read(0, 0, key)).toList();
+    return new OpScript(load, finalReads);
   }
 
   private static Op read(int index, long nanos, long key) {
@@ -90,7 +96,7 @@ final class CourseTestBuilder {
   }
 
   /** The time at which the test ends, in nanoseconds since its start; later events do not count. */
-  static long end(Load load) {
+  static long endNanos(Load load) {
     return nanos(load.startWait() + load.lifetime() + load.endWait());
   }
 
@@ -109,7 +115,8 @@ final class CourseTestBuilder {
       Event event = events.get(at);
       if (event.kind() != Kind.PART_END) {
         entries.add(
-            new Entry(fault(event.kind()), time(course, event), end(course, event.kind(), at)));
+            new Entry(
+                fault(event.kind()), time(course, event), endNanos(course, event.kind(), at)));
       }
     }
     return entries.isEmpty()
@@ -128,7 +135,7 @@ final class CourseTestBuilder {
   }
 
   /** End of a fault. The next partition replaces the current one, as in the course. */
-  private static OptionalLong end(CourseTestConfiguration course, Kind kind, int at) {
+  private static OptionalLong endNanos(CourseTestConfiguration course, Kind kind, int at) {
     List<Event> events = course.faults().events();
     return kind.isKill()
         ? OptionalLong.empty()
@@ -148,6 +155,6 @@ final class CourseTestBuilder {
   }
 
   private static long nanos(double seconds) {
-    return Math.round(NANOS * seconds);
+    return Math.round(NANOS_PER_SECOND * seconds);
   }
 }

@@ -22,7 +22,7 @@ import minos.cli.BadArguments;
 
 /** Parses a configuration file of the course, and reports all mistakes together. */
 final class CourseTestConfigurationFile {
-  private static final Set<String> KNOWN =
+  private static final Set<String> KNOWN_FIELDS =
       Set.of(
           "lifetime",
           "replicas",
@@ -36,13 +36,13 @@ final class CourseTestConfigurationFile {
           "max_packets",
           "events",
           "tests",
-          // The course's files have it at this place, but nothing reads it.
+          // The course's files have this field at the top level, where nothing reads it.
           "maximum_get_generation_fail_fraction");
   private static final double LIFETIME_MIN = 5;
   private static final double REPLICAS_MIN = 3;
   private static final double REPLICAS_MAX = 21;
   private static final double REQUESTS_MAX = 1_000_000;
-  private static final double DAY = 86_400;
+  private static final double DAY_SECONDS = 86_400;
 
   private final String name;
   private final JsonNode root;
@@ -54,6 +54,8 @@ final class CourseTestConfigurationFile {
   }
 
   /**
+   * Parses a configuration.
+   *
    * @param name name of the file or test, for messages
    * @throws BadArguments with a line for each mistake
    */
@@ -72,18 +74,20 @@ final class CourseTestConfigurationFile {
 
   private CourseTestConfiguration read() throws BadArguments {
     for (Map.Entry<String, JsonNode> field : root.properties()) {
-      if (!KNOWN.contains(field.getKey())) {
-        mistake(
+      if (!KNOWN_FIELDS.contains(field.getKey())) {
+        addMistake(
             field.getKey(),
-            "unknown field; known fields: " + String.join(", ", new TreeSet<>(KNOWN)));
+            "unknown field; known fields: " + String.join(", ", new TreeSet<>(KNOWN_FIELDS)));
       }
     }
-    double lifetime = required("lifetime", LIFETIME_MIN, DAY);
-    int replicas = whole("replicas", REPLICAS_MIN, REPLICAS_MAX);
-    int requests = whole("requests", 1, REQUESTS_MAX);
+    double lifetime = requiredNumber("lifetime", LIFETIME_MIN, DAY_SECONDS);
+    int replicas = requiredInt("replicas", REPLICAS_MIN, REPLICAS_MAX);
+    int requests = requiredInt("requests", 1, REQUESTS_MAX);
     double startWait =
-        root.has("wait") ? number(root, "wait", 2, 0, DAY) : number(root, "start_wait", 5, 0, DAY);
-    double endWait = number(root, "end_wait", 2, 0, DAY);
+        root.has("wait")
+            ? number(root, "wait", 2, 0, DAY_SECONDS)
+            : number(root, "start_wait", 5, 0, DAY_SECONDS);
+    double endWait = number(root, "end_wait", 2, 0, DAY_SECONDS);
     JsonNode tests = root.path("tests");
     CourseTestConfiguration configuration =
         new CourseTestConfiguration(
@@ -107,7 +111,7 @@ final class CourseTestConfigurationFile {
     List<Event> events = new ArrayList<>();
     JsonNode array = root.path("events");
     if (!array.isMissingNode() && !array.isArray()) {
-      mistake("events", "must be a list of objects with type and time, not " + array);
+      addMistake("events", "must be a list of objects with type and time, not " + array);
     }
     for (int at = 0; at < array.size(); at++) {
       String field = "events[" + at + "]";
@@ -117,23 +121,24 @@ final class CourseTestConfigurationFile {
         events.add(
             new Event(Kind.valueOf(type.asText().toUpperCase(Locale.ROOT)), time.asDouble()));
       } else {
-        mistake(field + ".type", "%s is not one of %s".formatted(type, String.join(", ", types)));
+        addMistake(
+            field + ".type", "%s is not one of %s".formatted(type, String.join(", ", types)));
       }
       if (!time.isNumber() || time.asDouble() < 0 || time.asDouble() > lifetime) {
-        mistake(field + ".time", "%s is not a time from 0 to %s s".formatted(time, lifetime));
+        addMistake(field + ".time", "%s is not a time from 0 to %s s".formatted(time, lifetime));
       }
     }
     long kills = events.stream().filter(event -> event.kind().isKill()).count();
     if (2 * (replicas - kills) <= replicas) {
-      mistake("events", "%d kills of %d replicas leave no majority".formatted(kills, replicas));
+      addMistake("events", "%d kills of %d replicas leave no majority".formatted(kills, replicas));
     }
     return events.stream().sorted(Comparator.comparingDouble(Event::time)).toList();
   }
 
   private Map<CourseMetric, GradeLimits> benchmarks(JsonNode node) {
     Map<CourseMetric, GradeLimits> benchmarks = new EnumMap<>(CourseMetric.class);
-    for (CourseMetric measure : CourseMetric.values()) {
-      JsonNode limits = node.path(measure.field());
+    for (CourseMetric metric : CourseMetric.values()) {
+      JsonNode limits = node.path(metric.field());
       if (limits.isMissingNode()) {
         continue;
       }
@@ -141,52 +146,54 @@ final class CourseTestConfigurationFile {
           && limits.size() == 3
           && limits.valueStream().allMatch(JsonNode::isNumber)) {
         benchmarks.put(
-            measure,
+            metric,
             new GradeLimits(
                 limits.get(0).asDouble(), limits.get(1).asDouble(), limits.get(2).asDouble()));
       } else {
-        mistake(
-            "tests.benchmarks." + measure.field(),
+        addMistake(
+            "tests.benchmarks." + metric.field(),
             "must be three numbers (bonus, full, partial), not " + limits);
       }
     }
     return benchmarks;
   }
 
-  private double required(String field, double least, double most) {
+  private double requiredNumber(String field, double min, double max) {
     if (!root.has(field)) {
-      mistake(field, "is missing");
-      return most;
+      addMistake(field, "is missing");
+      return max;
     }
-    return number(root, field, most, least, most);
+    return number(root, field, max, min, max);
   }
 
-  private int whole(String field, double least, double most) {
-    double number = required(field, least, most);
+  private int requiredInt(String field, double min, double max) {
+    double number = requiredNumber(field, min, max);
     if (number != Math.rint(number)) {
-      mistake(field, number + " is not a whole number");
+      addMistake(field, number + " is not a whole number");
     }
     return (int) number;
   }
 
-  private double number(JsonNode node, String field, double usual, double least, double most) {
+  private double number(JsonNode node, String field, double defaultValue, double min, double max) {
     JsonNode value = node.path(field);
     if (value.isMissingNode()) {
-      return usual;
+      return defaultValue;
     }
-    if (!value.isNumber() || value.asDouble() < least || value.asDouble() > most) {
-      mistake(
-          field, "%s is not a number from %s to %s".formatted(value, plain(least), plain(most)));
-      return usual;
+    if (!value.isNumber() || value.asDouble() < min || value.asDouble() > max) {
+      addMistake(
+          field,
+          "%s is not a number from %s to %s"
+              .formatted(value, formatNumber(min), formatNumber(max)));
+      return defaultValue;
     }
     return value.asDouble();
   }
 
-  private void mistake(String field, String what) {
+  private void addMistake(String field, String what) {
     mistakes.add(name + ": " + field + ": " + what);
   }
 
-  private static String plain(double number) {
+  private static String formatNumber(double number) {
     return number == Math.rint(number) ? Long.toString((long) number) : Double.toString(number);
   }
 }

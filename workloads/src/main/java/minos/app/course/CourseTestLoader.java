@@ -37,15 +37,17 @@ final class CourseTestLoader {
   private CourseTestLoader() {}
 
   /**
-   * @param asked names of tests, or files (default: all tests)
+   * Loads tests by name or from files.
+   *
+   * @param namesOrFiles names of tests, or files (default: all tests)
    * @throws BadArguments with all mistakes in all files, one line each
    */
-  static List<CourseTestConfiguration> of(List<String> asked) throws BadArguments {
+  static List<CourseTestConfiguration> of(List<String> namesOrFiles) throws BadArguments {
     List<CourseTestConfiguration> all = new ArrayList<>();
     List<String> mistakes = new ArrayList<>();
-    for (String one : asked.isEmpty() ? NAMES : asked) {
+    for (String nameOrFile : namesOrFiles.isEmpty() ? NAMES : namesOrFiles) {
       try {
-        all.add(CourseTestConfigurationFile.read(one, text(one)));
+        all.add(CourseTestConfigurationFile.read(nameOrFile, text(nameOrFile)));
       } catch (BadArguments e) {
         mistakes.add(String.valueOf(e.getMessage()));
       }
@@ -54,21 +56,21 @@ final class CourseTestLoader {
     return all;
   }
 
-  private static String text(String asked) throws BadArguments {
-    Optional<String> own = shipped(asked);
-    if (own.isPresent()) {
-      return own.get();
+  private static String text(String nameOrFile) throws BadArguments {
+    Optional<String> bundledText = shipped(nameOrFile);
+    if (bundledText.isPresent()) {
+      return bundledText.get();
     }
-    Path file = Path.of(asked);
-    if (!asked.endsWith(SUFFIX) && !Files.exists(file)) {
-      throw new BadArguments(ClosestMatch.unknownMessage("test of the course", asked, NAMES));
+    Path file = Path.of(nameOrFile);
+    if (!nameOrFile.endsWith(SUFFIX) && !Files.exists(file)) {
+      throw new BadArguments(ClosestMatch.unknownMessage("test of the course", nameOrFile, NAMES));
     }
     try {
       return TextFiles.read(file);
     } catch (TextFiles.EncodingException e) {
       throw new BadArguments(String.valueOf(e.getMessage()));
     } catch (IOException e) {
-      throw new BadArguments(asked + ": cannot read this file: " + e);
+      throw new BadArguments(nameOrFile + ": cannot read this file: " + e);
     }
   }
 

@@ -15,7 +15,7 @@ enum Grade {
     return ordinal();
   }
 
-  String words() {
+  String label() {
     return name().toLowerCase(Locale.ROOT).replace('_', ' ');
   }
 }

@@ -3,7 +3,7 @@ package minos.app.course;
 /**
  * The limits of a measured value for each grade: smaller values reach the grade.
  *
- * @param partial all other values get no credit
+ * @param partial the limit for partial credit; values at or above it get no credit
  */
 record GradeLimits(double bonus, double full, double partial) {
   Grade grade(double measured) {

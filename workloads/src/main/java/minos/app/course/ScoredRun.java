@@ -32,7 +32,7 @@ record ScoredRun(
     List<String> shortfalls,
     Map<CourseMetric, Grade> tiers) {
   private static final String FILE = "course.json";
-  private static final long LATE_NANOS = 500_000_000;
+  private static final long MAX_MARGIN_NANOS = 500_000_000;
 
   /**
    * Computes the scores and writes them to the folder of the run.
@@ -41,11 +41,11 @@ record ScoredRun(
    */
   static ScoredRun of(CourseTestConfiguration course, long seed, FinishedRun finished)
       throws FileAccessException {
-    Scores scores = count(course, finished);
+    Scores scores = computeScores(course, finished);
     Map<CourseMetric, Grade> tiers = new EnumMap<>(CourseMetric.class);
     course
         .benchmarks()
-        .forEach((measure, limits) -> tiers.put(measure, limits.grade(scores.of(measure))));
+        .forEach((metric, limits) -> tiers.put(metric, limits.grade(scores.of(metric))));
     ScoredRun scored =
         new ScoredRun(course, seed, finished, scores, scores.shortfalls(course), tiers);
     finished.folder().write(FILE, scored.json());
@@ -56,28 +56,28 @@ record ScoredRun(
    * The verdict that determines the exit code; unknown if a requirement of the course is not met.
    */
   Validity validity() {
-    Validity judged = finished.outcome().validity();
-    return shortfalls.isEmpty() ? judged : judged.and(Validity.UNKNOWN);
+    Validity historyValidity = finished.outcome().validity();
+    return shortfalls.isEmpty() ? historyValidity : historyValidity.and(Validity.UNKNOWN);
   }
 
-  private static Scores count(CourseTestConfiguration course, FinishedRun finished)
+  private static Scores computeScores(CourseTestConfiguration course, FinishedRun finished)
       throws FileAccessException {
-    List<Op> begun =
+    List<Op> invocations =
         finished.history().ops().stream()
             .filter(op -> op.type() == Op.Type.INVOKE && !op.isByNemesis())
             .toList();
-    long over = CourseTestBuilder.end(course.load());
-    int load = (int) begun.stream().filter(op -> op.time() < over).count();
-    long end = nanosToFinalReads(begun, load);
-    Scores.Count count = new Scores.Count(finished.info().test().nodeNames());
+    long loadEndNanos = CourseTestBuilder.endNanos(course.load());
+    int requestCount = (int) invocations.stream().filter(op -> op.time() < loadEndNanos).count();
+    long end = nanosToFinalReads(invocations, requestCount);
+    Scores.Accumulator count = new Scores.Accumulator(finished.info().test().nodeNames());
     Path log = finished.folder().nodes().resolve("messages.jsonl");
     try (BufferedReader lines = Files.newBufferedReader(log)) {
       for (String line = lines.readLine(); line != null; line = lines.readLine()) {
         JsonNode message = JSON.readTree(line);
         long time = message.path("time").asLong();
         if (message.path("event").asText().equals("sent")
-            && time - count.began().orElse(time) < end) {
-          count.sent(
+            && time - count.firstRequestNanos().orElse(time) < end) {
+          count.addMessage(
               time,
               message.path("source").asText(),
               message.path("target").asText(),
@@ -88,34 +88,34 @@ record ScoredRun(
     } catch (IOException e) {
       throw new FileAccessException("cannot compute the scores: " + log + ": " + e.getMessage());
     }
-    return count.scores(load);
+    return count.scores(requestCount);
   }
 
   /**
    * The time between the first request and the first message of the final reads. The first request
-   * may have been sent late, so that later ones seem early; the pause before the reads allows for
-   * it.
+   * may have been sent late, so that later requests seem early; a part of the pause before the
+   * reads is subtracted as a margin.
    *
-   * @param load number of requests before the final reads
+   * @param requestCount number of requests before the final reads
    */
-  static long nanosToFinalReads(List<Op> begun, int load) {
-    if (begun.size() <= load) {
+  static long nanosToFinalReads(List<Op> invocations, int requestCount) {
+    if (invocations.size() <= requestCount) {
       return Long.MAX_VALUE;
     }
-    long reads = begun.get(load).time();
-    long pause = reads - begun.get(load - 1).time();
-    return reads - Math.min(LATE_NANOS, pause / 2) - begun.getFirst().time();
+    long reads = invocations.get(requestCount).time();
+    long pause = reads - invocations.get(requestCount - 1).time();
+    return reads - Math.min(MAX_MARGIN_NANOS, pause / 2) - invocations.getFirst().time();
   }
 
   private String json() {
     ObjectNode root = StoredJsonFormat.COURSE.newObject();
     root.put("test", course.name()).put("seed", seed).put("verdict", validity().name());
-    for (CourseMetric measure : CourseMetric.values()) {
-      root.put(measure.field(), scores.of(measure));
+    for (CourseMetric metric : CourseMetric.values()) {
+      root.put(metric.field(), scores.of(metric));
     }
     ObjectNode grades = root.putObject("tiers");
-    tiers.forEach((measure, grade) -> grades.put(measure.field(), grade.number()));
+    tiers.forEach((metric, grade) -> grades.put(metric.field(), grade.number()));
     shortfalls.forEach(root.putArray("shortfalls")::add);
-    return JsonTrees.text(root);
+    return JsonTrees.prettyPrint(root);
   }
 }

@@ -19,7 +19,7 @@ import minos.app.course.CourseTestConfiguration.Load;
  * @param unanswered number of requests without an answer, by type
  * @param refused number of requests that were answered with {@code fail}
  * @param duplicates number of repeated answers
- * @param begun number of requests that clients sent
+ * @param sentRequests number of requests that clients sent
  * @param medianLatency in seconds; empty if no request was answered
  */
 record Scores(
@@ -28,16 +28,16 @@ record Scores(
     Map<String, Long> unanswered,
     long refused,
     long duplicates,
-    long begun,
+    long sentRequests,
     OptionalDouble medianLatency) {
-  private static final double NANOS = 1e9;
+  private static final double NANOS_PER_SECOND = 1e9;
 
   /** Fewer messages per put and replica than this mean that nothing is replicated. */
   private static final double MESSAGES_PER_PUT_MIN = 0.5;
 
   /** The value that the course measures; the latency is infinite if no request was answered. */
-  double of(CourseMetric measure) {
-    return switch (measure) {
+  double of(CourseMetric metric) {
+    return switch (metric) {
       case TOTAL_MSGS -> messages;
       case FAILURES -> refused + unanswered.values().stream().mapToLong(Long::longValue).sum();
       case DUPLICATES -> duplicates;
@@ -49,84 +49,88 @@ record Scores(
   List<String> shortfalls(CourseTestConfiguration course) {
     List<String> lines = new ArrayList<>();
     Load load = course.load();
-    shortfall("get", course.tolerance().maxGetFail(), lines);
-    shortfall("put", course.tolerance().maxPutFail(), lines);
-    long never = load.requests() - begun;
-    if (never > course.tolerance().maxGenerationFail() * load.requests()) {
+    addShortfall("get", course.tolerance().maxGetFail(), lines);
+    addShortfall("put", course.tolerance().maxPutFail(), lines);
+    long unsent = load.requests() - sentRequests;
+    if (unsent > course.tolerance().maxGenerationFail() * load.requests()) {
       lines.add(
           "%d of %d requests were not sent, since all clients were waiting for answers"
-              .formatted(never, load.requests()));
+              .formatted(unsent, load.requests()));
     }
-    double least = load.requests() * course.replicas() * (1 - load.mix()) * MESSAGES_PER_PUT_MIN;
-    if (messages < least) {
+    double minMessages =
+        load.requests() * course.replicas() * (1 - load.mix()) * MESSAGES_PER_PUT_MIN;
+    if (messages < minMessages) {
       lines.add(
           String.format(
               Locale.ROOT,
               "%,d messages between replicas are too few for replication; expected at least %,.0f",
               messages,
-              least));
+              minMessages));
     }
     return lines;
   }
 
-  private void shortfall(String what, double most, List<String> lines) {
-    long asked = requests.getOrDefault(what, 0L);
-    long silent = unanswered.getOrDefault(what, 0L);
-    if (silent > most * asked) {
-      lines.add("%d of %d %ss had no answer".formatted(silent, asked, what));
+  private void addShortfall(String requestType, double maxFraction, List<String> lines) {
+    long requestCount = requests.getOrDefault(requestType, 0L);
+    long unansweredCount = unanswered.getOrDefault(requestType, 0L);
+    if (unansweredCount > maxFraction * requestCount) {
+      lines.add("%d of %d %ss had no answer".formatted(unansweredCount, requestCount, requestType));
     }
   }
 
   /** Counts messages and answers, in the order in which they were sent. */
-  static final class Count {
+  static final class Accumulator {
     private final List<String> nodes;
-    private final Map<String, Asked> open = new HashMap<>();
+    private final Map<String, SentRequest> requestsById = new HashMap<>();
     private final Map<String, Long> requests = new HashMap<>();
     private final List<Long> latencies = new ArrayList<>();
-    private OptionalLong began = OptionalLong.empty();
+    private OptionalLong firstRequestNanos = OptionalLong.empty();
     private long messages;
     private long fails;
     private long duplicates;
 
     /** A request and whether it was answered. */
-    private record Asked(String what, long nanos, boolean answered) {}
+    private record SentRequest(String requestType, long nanos, boolean answered) {}
 
-    Count(List<String> nodes) {
+    Accumulator(List<String> nodes) {
       this.nodes = nodes;
     }
 
     /** The time of the first request in the log. */
-    OptionalLong began() {
-      return began;
+    OptionalLong firstRequestNanos() {
+      return firstRequestNanos;
     }
 
-    void sent(long nanos, String source, String target, String type, String mid) {
+    void addMessage(long nanos, String source, String target, String type, String mid) {
       if (!nodes.contains(source)) {
-        began = began.isPresent() ? began : OptionalLong.of(nanos);
-        open.put(mid, new Asked(type, nanos, false));
+        firstRequestNanos =
+            firstRequestNanos.isPresent() ? firstRequestNanos : OptionalLong.of(nanos);
+        requestsById.put(mid, new SentRequest(type, nanos, false));
         requests.merge(type, 1L, Long::sum);
         return;
       }
-      Asked asked = open.get(mid);
+      SentRequest request = requestsById.get(mid);
       if (nodes.contains(target)) {
         messages++;
-      } else if (asked != null && asked.answered) {
+      } else if (request != null && request.answered) {
         duplicates++;
-      } else if (asked != null) {
-        open.put(mid, new Asked(asked.what, asked.nanos, true));
+      } else if (request != null) {
+        requestsById.put(mid, new SentRequest(request.requestType, request.nanos, true));
         fails += type.equals("fail") ? 1 : 0;
-        latencies.add(nanos - asked.nanos);
+        latencies.add(nanos - request.nanos);
       }
     }
 
     /**
-     * @param begun number of requests that clients sent
+     * Computes the scores from the messages so far.
+     *
+     * @param sentRequests number of requests that clients sent
      */
-    Scores scores(long begun) {
+    Scores scores(long sentRequests) {
       Map<String, Long> unanswered = new HashMap<>();
-      open.values().stream()
-          .filter(asked -> !asked.answered)
-          .forEach(asked -> unanswered.merge(asked.what, 1L, Long::sum));
+      requestsById.values().stream()
+          .filter(request -> !request.answered)
+          .forEach(request -> unanswered.merge(request.requestType, 1L, Long::sum));
       Collections.sort(latencies);
       return new Scores(
           messages,
@@ -134,10 +138,10 @@ record Scores(
           Map.copyOf(unanswered),
           fails,
           duplicates,
-          begun,
+          sentRequests,
           latencies.isEmpty()
               ? OptionalDouble.empty()
-              : OptionalDouble.of(latencies.get(latencies.size() / 2) / NANOS));
+              : OptionalDouble.of(latencies.get(latencies.size() / 2) / NANOS_PER_SECOND));
     }
   }
 }

@@ -12,7 +12,7 @@ import minos.report.WordWrap;
 /** Prints the catalogue of flaws as text or JSON. */
 final class FlawText {
   private static final String CARD_INDENT = " ".repeat(8);
-  private static final int LABEL = 12;
+  private static final int LABEL_WIDTH = 12;
 
   private FlawText() {}
 
@@ -69,7 +69,7 @@ final class FlawText {
   }
 
   private static String label(String text) {
-    return "  " + pad(text, LABEL);
+    return "  " + pad(text, LABEL_WIDTH);
   }
 
   private static String pad(String text, int width) {

@@ -45,7 +45,7 @@ public final class FlawsCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws BadArguments {
-    List<Card> cards = chosen();
+    List<Card> cards = selectedCards();
     if (json) {
       console.say(FlawText.json(cards));
     } else if (ids.isEmpty()) {
@@ -56,20 +56,20 @@ public final class FlawsCommand implements Callable<Integer> {
     return ExitCode.VALID;
   }
 
-  private List<Card> chosen() throws BadArguments {
+  private List<Card> selectedCards() throws BadArguments {
     List<Card> all =
         Flaws.all().stream().map(Flaw::card).sorted(Comparator.comparing(Card::id)).toList();
     if (ids.isEmpty()) {
       return all;
     }
     List<String> known = all.stream().map(Card::id).toList();
-    List<Card> chosen = new ArrayList<>();
+    List<Card> selectedCards = new ArrayList<>();
     for (String id : ids) {
-      chosen.add(
+      selectedCards.add(
           Flaws.named(id.toUpperCase(Locale.ROOT))
               .orElseThrow(() -> new BadArguments(ClosestMatch.unknownMessage("flaw", id, known)))
               .card());
     }
-    return chosen;
+    return selectedCards;
   }
 }

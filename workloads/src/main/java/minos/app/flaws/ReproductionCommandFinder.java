@@ -11,7 +11,7 @@ import minos.text.MinosCommandName;
  */
 final class ReproductionCommandFinder {
   /** Flaws that {@code minos run} finds within four seeds of 60 s each. */
-  static final Set<String> BY_RUN =
+  static final Set<String> FOUND_BY_RUN =
       Set.of(
           "CL01", "CL03", "CL06", "CL08", "CL09", "CM07", "EL18", "RD01", "RD02", "RD12", "RP01",
           "SM01", "SN01");
@@ -20,24 +20,24 @@ final class ReproductionCommandFinder {
 
   /** The command that shows a flaw. */
   static String command(String flaw) {
-    if (BY_RUN.contains(flaw)) {
+    if (FOUND_BY_RUN.contains(flaw)) {
       return MinosCommandName.get() + " run --in sim --flaw " + flaw + " --time 60s --runs 20";
     }
-    return isScene(flaw)
+    return needsScenarioTest(flaw)
         ? "mvn -pl node-image test -Dtest=FlawScenarioTest"
         : MinosCommandName.get() + " hunt --flaw " + flaw;
   }
 
-  private static boolean isScene(String flaw) {
+  private static boolean needsScenarioTest(String flaw) {
     return Flaws.named(flaw).orElseThrow().card().shows().contains(FlawVisibility.SCENE);
   }
 
   /** Returns a note on what to expect from the command that shows a flaw. */
   static String remark(String flaw) {
-    if (BY_RUN.contains(flaw)) {
+    if (FOUND_BY_RUN.contains(flaw)) {
       return "fails for some of these seeds";
     }
-    return isScene(flaw)
+    return needsScenarioTest(flaw)
         ? "no run exposes it, only this test does"
         : "prints the first run that exposes it";
   }

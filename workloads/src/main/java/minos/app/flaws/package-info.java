@@ -1,5 +1,5 @@
 /**
- * * {@code minos flaws}: the catalogue of bugs that can be planted in the reference store. Read
+ * {@code minos flaws}: the catalogue of bugs that can be planted in the reference store. Read
  * {@link minos.app.flaws.FlawsCommand} first.
  */
 @NullMarked

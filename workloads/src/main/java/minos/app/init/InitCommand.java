@@ -68,7 +68,7 @@ public final class InitCommand implements Callable<Integer> {
       description =
           "Starts the cluster or one server, or makes one join; may be repeated. 'Procfile' stands"
               + " for the commands in that file.")
-  private List<String> starts = new ArrayList<>();
+  private List<String> startCommands = new ArrayList<>();
 
   @Option(
       names = "--write",
@@ -96,7 +96,7 @@ public final class InitCommand implements Callable<Integer> {
     BadArguments.unless(
         !Files.exists(file), file + " exists and was not changed; rename it, or name another file");
     BadArguments.unless(
-        write.isEmpty() == read.isEmpty() && (read.isEmpty() || !starts.isEmpty()),
+        write.isEmpty() == read.isEmpty() && (read.isEmpty() || !startCommands.isEmpty()),
         "--write and --read need each other, and --start");
     WatchedDescription.Result description;
     try {
@@ -111,27 +111,29 @@ public final class InitCommand implements Callable<Integer> {
         .lines()
         .filter(line -> line.contains(DescriptionText.OPEN))
         .forEach(line -> console.say("  " + line.strip()));
-    if (starts.isEmpty()) {
+    if (startCommands.isEmpty()) {
       console.say("Answer what is open, then: " + MinosCommandName.get() + " try " + file);
       return ExitCode.VALID;
     }
-    long began = WallClock.now().toEpochMilli();
+    long trialStartMillis = WallClock.now().toEpochMilli();
     int code = new TryCommand(console).perform(file, RunDescription.EMPTY);
-    Optional<Path> shared =
-        description.data().stream().filter(it -> it.toFile().lastModified() > began).findFirst();
-    shared.ifPresent(it ->
+    Optional<Path> reusedDataFile =
+        description.data().stream()
+            .filter(it -> it.toFile().lastModified() > trialStartMillis)
+            .findFirst();
+    reusedDataFile.ifPresent(it ->
         console.complain(
             "%sthe servers still write to %s; make them use {data} before a run, which would begin with old values"
                 .formatted(DescriptionText.OPEN, it)));
-    return shared.isEmpty() ? code : ExitCode.UNKNOWN;
+    return reusedDataFile.isEmpty() ? code : ExitCode.UNKNOWN;
   }
 
   private WatchedDescription.Result describe(Path folder) throws IOException, BadArguments {
-    if (starts.isEmpty()) {
-      offer(new DocumentedCommands(folder).find());
+    if (startCommands.isEmpty()) {
+      promptForCommands(new DocumentedCommands(folder).find());
     }
     List<String> commands = new ArrayList<>();
-    for (String start : starts) {
+    for (String start : startCommands) {
       boolean isFile = start.matches("(\\S*/)?Procfile[\\w.-]*");
       BadArguments.unless(
           !isFile || Files.isRegularFile(folder.resolve(start)),
@@ -139,14 +141,17 @@ public final class InitCommand implements Callable<Integer> {
       commands.addAll(
           isFile ? DocumentedCommands.ofProcfile(folder.resolve(start)) : List.of(start));
     }
-    return starts.isEmpty()
+    return startCommands.isEmpty()
         ? new WatchedDescription.Result(DescriptionDraft.of(folder, console::complain), List.of())
         : WatchedDescription.of(
             folder, commands, read.isEmpty() ? List.of() : List.of(write, read), console::say);
   }
 
-  /** Runs nothing that the user has not chosen. */
-  private void offer(List<String> offers) throws IOException {
+  /**
+   * Lists the documented commands and, on a terminal, lets the user choose. Only chosen commands
+   * are run.
+   */
+  private void promptForCommands(List<String> offers) throws IOException {
     console.say(
         "Minos can watch your cluster: init --start COMMAND --write 'curl ...' --read 'curl ...'");
     for (int at = 0; at < offers.size(); at++) {
@@ -155,9 +160,12 @@ public final class InitCommand implements Callable<Integer> {
     if (console.live()) {
       BufferedReader in =
           new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));
-      starts = ask(in, "What starts the cluster? Numbers, a command, or Enter to skip: ", offers);
+      startCommands =
+          ask(in, "What starts the cluster? Numbers, a command, or Enter to skip: ", offers);
       write =
-          starts.isEmpty() ? "" : String.join("", ask(in, "Which command writes a key? ", offers));
+          startCommands.isEmpty()
+              ? ""
+              : String.join("", ask(in, "Which command writes a key? ", offers));
       read = write.isEmpty() ? "" : String.join("", ask(in, "Which command reads it? ", offers));
     }
   }

@@ -49,7 +49,7 @@ public final class TryCommand implements Callable<Integer> {
   private Path file = Path.of(InitCommand.FILE);
 
   @Mixin
-  private RunOptionsMixin typed =
+  private RunOptionsMixin runOptions =
       new RunOptionsMixin(
           RunOptions.IN.help("Where the servers run (default: as minos run)."), RunOptions.HOSTS,
           RunOptions.NODES.help("Number of servers (default: as minos run)."), RunOptions.VAR);
@@ -60,17 +60,17 @@ public final class TryCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws BadArguments, ClusterFailed {
-    return perform(file, typed.values());
+    return perform(file, runOptions.values());
   }
 
   /** Returns the exit code. */
   int perform(Path file, RunDescription options) throws BadArguments, ClusterFailed {
     StoreTrial trial = ArgumentChecks.parsed("", () -> StoreTrial.of(file, options.storeChoices()));
-    World chosen = ArgumentChecks.parsed("", () -> trial.world(options.world()));
+    World world = ArgumentChecks.parsed("", () -> trial.world(options.world()));
     int count = ArgumentChecks.parsed("", () -> trial.nodes(options));
     console.say("starting " + trial.name() + " ...");
     boolean asExpected =
-        trial.run(chosen, count, HostsOption.of(options, chosen, count), new Printer());
+        trial.run(world, count, HostsOption.of(options, world, count), new Printer());
     console.say("");
     if (!asExpected) {
       console.say("Some answers were not understood as expected: correct " + file + ".");
@@ -113,9 +113,9 @@ public final class TryCommand implements Callable<Integer> {
               .map(Paint::harmless)
               .collect(Collectors.joining("\n" + " ".repeat(14)));
       console.say("  received    " + (answer.isEmpty() ? "nothing" : answer));
-      console.say("  understood  " + step.understood());
-      if (!step.objection().isEmpty()) {
-        console.say("  WRONG       " + step.objection());
+      console.say("  understood  " + step.interpretation());
+      if (!step.problem().isEmpty()) {
+        console.say("  WRONG       " + step.problem());
       }
     }
 

@@ -21,12 +21,12 @@ public final class MaelstromCommand implements Runnable {
   private CommandSpec spec;
 
   /** Arguments that Minos does not know, such as a command that only Maelstrom has. */
-  @Unmatched private List<String> others = new ArrayList<>();
+  @Unmatched private List<String> unmatched = new ArrayList<>();
 
   @Override
   public void run() {
     String problem =
-        others.isEmpty() ? "missing command" : "unknown command '" + others.getFirst() + "'";
+        unmatched.isEmpty() ? "missing command" : "unknown command '" + unmatched.getFirst() + "'";
     throw new ParameterException(
         spec.commandLine(), problem + "; use test (instead of serve: minos serve)");
   }

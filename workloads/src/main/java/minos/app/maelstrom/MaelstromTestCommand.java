@@ -154,7 +154,7 @@ public final class MaelstromTestCommand implements Callable<Integer> {
 
   @Mixin private MaelstromWorkloadOptions workloadOptions = new MaelstromWorkloadOptions();
 
-  @Mixin private IgnoredMaelstromOptions unused = new IgnoredMaelstromOptions();
+  @Mixin private IgnoredMaelstromOptions ignoredOptions = new IgnoredMaelstromOptions();
 
   public MaelstromTestCommand(Console console) {
     this.console = console;
@@ -163,47 +163,47 @@ public final class MaelstromTestCommand implements Callable<Integer> {
   @Override
   public Integer call() throws BadArguments {
     List<String> notes = new ArrayList<>();
-    List<String> words = words(notes);
-    notes.addAll(unused.notes());
+    List<String> runArguments = runArguments(notes);
+    notes.addAll(ignoredOptions.notes());
     notes.forEach(note -> console.complain("note: " + note));
-    console.say(MinosCommandName.get() + " " + ShellText.words(words));
-    return spec.root().commandLine().execute(words.toArray(String[]::new));
+    console.say(MinosCommandName.get() + " " + ShellText.quoteAll(runArguments));
+    return spec.root().commandLine().execute(runArguments.toArray(String[]::new));
   }
 
-  private List<String> words(List<String> notes) throws BadArguments {
-    requireTypedDashes();
-    int nodes = nodeCount == null ? unused.nodes().orElse(5) : nodeCount;
-    List<String> words = new ArrayList<>(List.of("run", "--system", "maelstrom"));
-    add(words, "--workload", workload);
-    add(words, "--program", program());
-    add(words, "--nodes", nodes);
-    add(words, "--time", millis("--time-limit", 1000 * timeLimit));
+  private List<String> runArguments(List<String> notes) throws BadArguments {
+    rejectUnicodeDashes();
+    int nodes = nodeCount == null ? ignoredOptions.nodes().orElse(5) : nodeCount;
+    List<String> runArguments = new ArrayList<>(List.of("run", "--system", "maelstrom"));
+    add(runArguments, "--workload", workload);
+    add(runArguments, "--program", program());
+    add(runArguments, "--nodes", nodes);
+    add(runArguments, "--time", millis("--time-limit", 1000 * timeLimit));
     BadArguments.unless(rate > 0, "--rate " + rate + ": must be greater than 0");
-    add(words, "--rate", Double.toString(rate).replaceFirst("\\.0$", ""));
-    add(words, "--concurrency", clients(nodes));
-    add(words, "--latency", latencyWord());
-    add(words, "--faults", nemesis);
+    add(runArguments, "--rate", Double.toString(rate).replaceFirst("\\.0$", ""));
+    add(runArguments, "--concurrency", clients(nodes));
+    add(runArguments, "--latency", latencyArgument());
+    add(runArguments, "--faults", nemesis);
     if (nemesisInterval != null && !nemesis.equals("none")) {
-      add(words, "--fault-interval", millis("--nemesis-interval", 1000 * nemesisInterval));
+      add(runArguments, "--fault-interval", millis("--nemesis-interval", 1000 * nemesisInterval));
     }
-    add(words, "--keys", keyCount);
+    add(runArguments, "--keys", keyCount);
     String settings = workloadOptions.settings(workload, notes);
     if (!settings.isEmpty()) {
-      add(words, "--set", settings);
+      add(runArguments, "--set", settings);
     }
     if (testCount != 1) {
-      add(words, "--runs", testCount);
+      add(runArguments, "--runs", testCount);
     }
-    add(words, "--seed", seed);
-    add(words, "--results", results);
-    return words;
+    add(runArguments, "--seed", seed);
+    add(runArguments, "--results", results);
+    return runArguments;
   }
 
   /**
    * Refuses an option copied from a web page that replaced its hyphens by dashes. It would be
    * passed to the program, and the test would run without it.
    */
-  private void requireTypedDashes() throws BadArguments {
+  private void rejectUnicodeDashes() throws BadArguments {
     for (String argument : arguments) {
       BadArguments.unless(
           !argument.matches("-?[\u2012-\u2015\u2212].*"),
@@ -213,18 +213,18 @@ public final class MaelstromTestCommand implements Callable<Integer> {
   }
 
   /** Adds an option, unless it has no value. */
-  private static void add(List<String> words, String option, @Nullable Object value) {
+  private static void add(List<String> runArguments, String option, @Nullable Object value) {
     if (value != null) {
-      words.add(option);
-      words.add(value.toString());
+      runArguments.add(option);
+      runArguments.add(value.toString());
     }
   }
 
   /**
    * Returns the value of {@code --latency}, also for 0: the default network of {@code minos run}
-   * reorders messages, which that of Maelstrom does not.
+   * reorders messages, but Maelstrom's does not.
    */
-  private String latencyWord() throws BadArguments {
+  private String latencyArgument() throws BadArguments {
     if (latency == 0) {
       return "0s";
     }
@@ -239,8 +239,8 @@ public final class MaelstromTestCommand implements Callable<Integer> {
     BadArguments.unless(
         Files.isExecutable(program),
         "--bin %s: the file is not executable; run: chmod +x %s".formatted(bin, bin));
-    String typed = program.getParent() == null ? "./" + bin : bin;
-    return ShellText.words(Stream.concat(Stream.of(typed), arguments.stream()).toList());
+    String executable = program.getParent() == null ? "./" + bin : bin;
+    return ShellText.quoteAll(Stream.concat(Stream.of(executable), arguments.stream()).toList());
   }
 
   /**

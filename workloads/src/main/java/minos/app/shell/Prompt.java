@@ -26,7 +26,7 @@ record Prompt(Terminal terminal, ShellCluster cluster) implements AutoCloseable 
     return new Prompt(terminal, cluster);
   }
 
-  void say(String line) {
+  void printLine(String line) {
     terminal.writer().println(line);
     terminal.flush();
   }
@@ -34,8 +34,8 @@ record Prompt(Terminal terminal, ShellCluster cluster) implements AutoCloseable 
   /** Reads and runs lines until the user quits. */
   void run(ShellSession session) {
     LineReader reader = reader(session);
-    ShellInterpreter interpreter = new ShellInterpreter(session, this::say);
-    Thread user = Thread.currentThread();
+    ShellInterpreter interpreter = new ShellInterpreter(session, this::printLine);
+    Thread promptThread = Thread.currentThread();
     while (true) {
       String line;
       try {
@@ -45,14 +45,14 @@ record Prompt(Terminal terminal, ShellCluster cluster) implements AutoCloseable 
       } catch (EndOfFileException e) {
         return;
       }
-      Terminal.SignalHandler before =
-          terminal.handle(Terminal.Signal.INT, signal -> user.interrupt());
+      Terminal.SignalHandler previousHandler =
+          terminal.handle(Terminal.Signal.INT, signal -> promptThread.interrupt());
       try {
         if (interpreter.run(line) instanceof VerbResult.Quit) {
           return;
         }
       } finally {
-        terminal.handle(Terminal.Signal.INT, before);
+        terminal.handle(Terminal.Signal.INT, previousHandler);
         boolean ignored = Thread.interrupted(); // clears a Ctrl-C that came as the command ended
       }
     }

@@ -103,6 +103,8 @@ public final class ShellCommand implements Callable<Integer> {
   private @Nullable Path token;
 
   /**
+   * Creates the command.
+   *
    * @param input source of the commands, unless there is a terminal
    */
   public ShellCommand(Console console, InputStream input) {
@@ -119,14 +121,14 @@ public final class ShellCommand implements Callable<Integer> {
     boolean secured = token != null || certificate != null || key != null || authority != null;
     BadArguments.unless(
         !connect.isEmpty() || !secured, "--tls-... and --client-token-file need --connect");
-    boolean typed = console.live() && Boolean.getBoolean("minos.keyboard");
+    boolean isInteractive = console.live() && Boolean.getBoolean("minos.keyboard");
     try (ShellCluster cluster = cluster()) {
-      Thread end = new Thread(() -> end(cluster), "end-of-shell");
-      Runtime.getRuntime().addShutdownHook(end);
+      Thread shutdownHook = new Thread(() -> closeQuietly(cluster), "end-of-shell");
+      Runtime.getRuntime().addShutdownHook(shutdownHook);
       try {
-        return typed ? prompt(cluster) : read(cluster);
+        return isInteractive ? runInteractively(cluster) : runScript(cluster);
       } finally {
-        Runtime.getRuntime().removeShutdownHook(end);
+        Runtime.getRuntime().removeShutdownHook(shutdownHook);
       }
     }
   }
@@ -159,7 +161,7 @@ public final class ShellCommand implements Callable<Integer> {
   }
 
   /** Stops the servers if Minos is terminated from outside. */
-  private static void end(ShellCluster cluster) {
+  private static void closeQuietly(ShellCluster cluster) {
     try {
       cluster.close();
     } catch (ClusterFailed e) {
@@ -167,17 +169,17 @@ public final class ShellCommand implements Callable<Integer> {
     }
   }
 
-  private int prompt(ShellCluster cluster) throws IOException {
+  private int runInteractively(ShellCluster cluster) throws IOException {
     try (Prompt prompt = Prompt.open(cluster);
-        ShellSession session = new ShellSession(cluster, prompt::say, true)) {
-      prompt.say(greeting(cluster));
+        ShellSession session = new ShellSession(cluster, prompt::printLine, true)) {
+      prompt.printLine(awaitLeaderGreeting(cluster));
       prompt.run(session);
     }
     return ExitCode.VALID;
   }
 
-  private int read(ShellCluster cluster) throws IOException {
-    String ignored = greeting(cluster); // waits for a leader
+  private int runScript(ShellCluster cluster) throws IOException {
+    String ignored = awaitLeaderGreeting(cluster); // waits for a leader
     try (ShellSession session = new ShellSession(cluster, console::say, false)) {
       ShellInterpreter interpreter = new ShellInterpreter(session, console::say);
       BufferedReader lines =
@@ -204,16 +206,16 @@ public final class ShellCommand implements Callable<Integer> {
     };
   }
 
-  private static String greeting(ShellCluster cluster) {
-    String who =
+  private static String awaitLeaderGreeting(ShellCluster cluster) {
+    String servers =
         switch (cluster) {
-          case EmbeddedCluster own -> own.addresses().size() + " servers in this process";
-          case ConnectedCluster other -> other.addresses().size() + " servers";
+          case EmbeddedCluster embedded -> embedded.addresses().size() + " servers in this process";
+          case ConnectedCluster connected -> connected.addresses().size() + " servers";
         };
     String leader =
         ClusterStatus.await(cluster, ClusterStatus::leader)
             .map(status -> status.self() + " is leader")
             .orElse("no leader");
-    return who + ", " + leader + "; type help for the commands, quit to end";
+    return servers + ", " + leader + "; type help for the commands, quit to end";
   }
 }

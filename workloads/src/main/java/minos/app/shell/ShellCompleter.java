@@ -27,7 +27,7 @@ record ShellCompleter(ShellSession session, ShellCluster cluster) implements Com
   /** Returns the possible next words. */
   Collection<String> of(List<String> before) {
     if (before.isEmpty()) {
-      return Verbs.byNames().keySet();
+      return Verbs.allByName().keySet();
     }
     return Verbs.named(before.getFirst())
         .flatMap(verb -> verb.parameter(before.size()))
@@ -39,7 +39,7 @@ record ShellCompleter(ShellSession session, ShellCluster cluster) implements Com
     return switch (parameter) {
       case "NODE" ->
           new TreeSet<>(cluster.addresses().keySet().stream().map(NodeId::name).toList());
-      case "COMMAND" -> Verbs.byNames().keySet();
+      case "COMMAND" -> Verbs.allByName().keySet();
       case "KEY", "COUNTER", "SET", "LIST", "LOCK", "LABEL", "QID" -> session.names();
       default -> parameter.contains("|") ? List.of(parameter.split("\\|", -1)) : List.of();
     };

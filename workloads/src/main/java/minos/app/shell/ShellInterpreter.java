@@ -19,10 +19,10 @@ record ShellInterpreter(ShellSession session, Consumer<String> out) {
     if (line.isBlank() || line.strip().startsWith("#")) {
       return VerbResult.ok("");
     }
-    long began = session.nanos();
+    long startNanos = session.nanos();
     VerbResult result;
     try {
-      result = attempt(ShellWords.split(line));
+      result = execute(ShellWords.split(line));
     } catch (IllegalArgumentException | ClusterFailed | IOException e) {
       result = new VerbResult.Failed(String.valueOf(e.getMessage()));
     } catch (IllegalStateException e) {
@@ -31,11 +31,11 @@ record ShellInterpreter(ShellSession session, Consumer<String> out) {
       }
       result = new VerbResult.Unknown("interrupted");
     }
-    say(result, Durations.readable(session.nanos() - began));
+    printResult(result, Durations.readable(session.nanos() - startNanos));
     return result;
   }
 
-  private VerbResult attempt(List<String> words) throws ClusterFailed, IOException {
+  private VerbResult execute(List<String> words) throws ClusterFailed, IOException {
     String name = words.getFirst();
     Verb verb =
         Verbs.named(name)
@@ -43,25 +43,25 @@ record ShellInterpreter(ShellSession session, Consumer<String> out) {
                 new IllegalArgumentException(
                     "unknown command "
                         + ShellWords.quoted(name)
-                        + ClosestMatch.of(name, Verbs.byNames().keySet())
+                        + ClosestMatch.of(name, Verbs.allByName().keySet())
                             .map(match -> "; did you mean " + match + "?")
                             .orElse("; type help for a list")));
     List<String> arguments = words.subList(1, words.size());
-    if (!verb.takes(arguments.size())) {
+    if (!verb.acceptsArgumentCount(arguments.size())) {
       throw new IllegalArgumentException("usage: " + verb.usage());
     }
     return verb.action().run(session, arguments);
   }
 
-  private void say(VerbResult result, String took) {
+  private void printResult(VerbResult result, String elapsed) {
     switch (result) {
       case VerbResult.Ok(String answer, List<String> table) -> {
         table.forEach(out);
-        out.accept("ok" + (answer.isEmpty() ? "" : " " + answer) + " (" + took + ")");
+        out.accept("ok" + (answer.isEmpty() ? "" : " " + answer) + " (" + elapsed + ")");
       }
-      case VerbResult.Failed(String why) -> out.accept("failed: " + why + " (" + took + ")");
+      case VerbResult.Failed(String why) -> out.accept("failed: " + why + " (" + elapsed + ")");
       case VerbResult.Unknown(String why) ->
-          out.accept("UNKNOWN, it may still take effect: " + why + " (" + took + ")");
+          out.accept("UNKNOWN, it may still take effect: " + why + " (" + elapsed + ")");
       case VerbResult.Quit() -> {}
     }
   }

@@ -13,7 +13,7 @@ import java.util.concurrent.locks.ReentrantLock;
 /** Locks a folder of the cache against other threads and other processes. */
 final class CacheLock {
   /** A file lock belongs to the whole process: a second thread would fail instead of waiting. */
-  private static final ConcurrentMap<Path, ReentrantLock> THREADS = new ConcurrentHashMap<>();
+  private static final ConcurrentMap<Path, ReentrantLock> THREAD_LOCKS = new ConcurrentHashMap<>();
 
   private CacheLock() {}
 
@@ -27,18 +27,18 @@ final class CacheLock {
    *
    * @param folder need not exist, and may be deleted by the work; the lock file is beside it
    */
-  static void holding(Path folder, FolderWork work)
+  static void withLock(Path folder, FolderWork work)
       throws IOException, PackagesUnavailableException {
     Path parent = Files.createDirectories(folder.getParent()).toRealPath();
     Path file = parent.resolve(folder.getFileName() + ".lock");
-    ReentrantLock threads = THREADS.computeIfAbsent(file, key -> new ReentrantLock());
-    threads.lock();
+    ReentrantLock threadLock = THREAD_LOCKS.computeIfAbsent(file, key -> new ReentrantLock());
+    threadLock.lock();
     try (FileChannel channel =
         FileChannel.open(file, StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
       FileLock unused = channel.lock();
       work.run();
     } finally {
-      threads.unlock();
+      threadLock.unlock();
     }
   }
 }

@@ -26,7 +26,7 @@ final class CondaPackages {
   /** Returns the first client that this machine has, or the preferred one if it has none. */
   static RegistryClient client(RegistryClientRunner clients) {
     return CLIENTS.stream()
-        .filter(client -> clients.unavailable(client).isEmpty())
+        .filter(client -> clients.unavailableReason(client).isEmpty())
         .findFirst()
         .orElse(CLIENTS.getFirst());
   }
@@ -51,9 +51,9 @@ final class CondaPackages {
                 "--override-channels",
                 "--channel=conda-forge",
                 "--prefix=" + root.resolve("usr")));
-    // With a single =, 8.0 would also be 8.0.23.
+    // With a single =, 8.0 would also match 8.0.23.
     packages.forEach(each -> arguments.add(each.replace("=", "==")));
     clients.run(client(clients), folder, arguments);
-    UnpackedPrograms.link(root, folder);
+    UnpackedPrograms.writeWrappers(root, folder);
   }
 }

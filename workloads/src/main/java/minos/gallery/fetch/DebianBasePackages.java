@@ -4,8 +4,8 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * The Debian packages that are not fetched: others need them only during installation, or every
- * machine has their programs. An unpacked store uses those of the machine.
+ * The Debian packages that are not fetched, because they are needed only during installation, or
+ * every machine has their programs. An unpacked store uses the machine's programs.
  */
 final class DebianBasePackages {
   private static final Set<String> NAMES =

@@ -13,12 +13,12 @@ import minos.local.Folders;
 
 /**
  * Fetches packages of any Debian release with apt, and unpacks them in a folder. Nothing is
- * installed: apt gets folders of its own, so that it needs no root and does not know what this
- * machine has.
+ * installed: apt gets folders of its own, so that it needs no root and ignores the installed
+ * packages.
  *
- * @param apt folder for the lists of packages of the release
+ * @param aptFolder the folder for the release's package lists
  */
-record DebianPackages(Path apt, String release, RegistryClientRunner clients) {
+record DebianPackages(Path aptFolder, String release, RegistryClientRunner clients) {
   static final RegistryClient CLIENT =
       new RegistryClient(
           "apt-get",
@@ -31,62 +31,63 @@ record DebianPackages(Path apt, String release, RegistryClientRunner clients) {
           "this store needs a machine with Debian, or a container with it");
 
   /** What apt prints for a package that it would install. */
-  private static final Pattern CHOSEN = Pattern.compile("Inst (\\S+) \\((\\S+) .*");
+  private static final Pattern INSTALL_LINE = Pattern.compile("Inst (\\S+) \\((\\S+) .*");
 
   private static final Path KEYRING = Path.of("/usr/share/keyrings/debian-archive-keyring.gpg");
 
   private static final String NO_LOCK = "Debug::NoLocking=true";
 
   /**
-   * Unpacks the packages and what they need below {@code folder/root}, and makes their programs
+   * Unpacks the packages and their dependencies below {@code folder/root}, and makes their programs
    * available in {@code folder/.minos/bin}.
    *
-   * @param version that the first package must have, without Debian's revision
+   * @param version the required version of the first package, without Debian's revision
    */
   void fetch(List<String> packages, String version, Path folder)
       throws PackagesUnavailableException, IOException {
     Path archives = Files.createDirectory(folder.resolve("archives"));
     // All stores of a release share apt's lists.
-    CacheLock.holding(apt, () -> download(packages, version, archives));
+    CacheLock.withLock(aptFolder, () -> download(packages, version, archives));
     Path root = folder.resolve("root");
-    // Dockerfiles copy both, and newer packages have nothing in the first.
+    // Dockerfiles copy both folders, and newer packages put nothing in lib.
     Files.createDirectories(root.resolve("lib"));
     Files.createDirectories(root.resolve("usr"));
     for (Path file : Folders.children(archives)) {
       clients.run(UNPACKER, folder, List.of("-x", file.toString(), root.toString()));
     }
     Folders.delete(archives);
-    UnpackedPrograms.link(root, folder);
+    UnpackedPrograms.writeWrappers(root, folder);
   }
 
   private void download(List<String> packages, String version, Path archives)
       throws PackagesUnavailableException, IOException {
-    Files.createDirectories(apt.resolve("lists/partial"));
-    Files.createDirectories(apt.resolve("cache/archives/partial"));
-    Files.writeString(apt.resolve("status"), DebianBasePackages.status());
-    Files.writeString(apt.resolve("sources.list"), source());
-    apt(apt, "update");
+    Files.createDirectories(aptFolder.resolve("lists/partial"));
+    Files.createDirectories(aptFolder.resolve("cache/archives/partial"));
+    Files.writeString(aptFolder.resolve("status"), DebianBasePackages.status());
+    Files.writeString(aptFolder.resolve("sources.list"), source());
+    runApt(aptFolder, "update");
     List<String> chosen = new ArrayList<>();
     List<String> arguments = new ArrayList<>(List.of("--simulate", "install"));
     arguments.addAll(packages);
-    for (String line : apt(apt, arguments.toArray(String[]::new))) {
-      Matcher one = CHOSEN.matcher(line);
-      if (one.matches()) {
-        if (one.group(1).equals(packages.getFirst())) {
-          requireVersion(one.group(1), one.group(2), version);
+    for (String line : runApt(aptFolder, arguments.toArray(String[]::new))) {
+      Matcher installLine = INSTALL_LINE.matcher(line);
+      if (installLine.matches()) {
+        if (installLine.group(1).equals(packages.getFirst())) {
+          requireVersion(installLine.group(1), installLine.group(2), version);
         }
-        chosen.add(one.group(1) + "=" + one.group(2));
+        chosen.add(installLine.group(1) + "=" + installLine.group(2));
       }
     }
     chosen.addFirst("download");
-    List<String> unusedToo = apt(archives, chosen.toArray(String[]::new));
+    List<String> unused = runApt(archives, chosen.toArray(String[]::new));
   }
 
   /** Returns the apt source of the release, on the Debian mirror that this machine already uses. */
   private String source() throws PackagesUnavailableException {
     Optional<String> mirror =
-        DebianMirror.among(
-            clients.run(CLIENT, apt, List.of("-o", NO_LOCK, "--print-uris", "update")), origins());
+        DebianMirror.find(
+            clients.run(CLIENT, aptFolder, List.of("-o", NO_LOCK, "--print-uris", "update")),
+            origins());
     if (mirror.isEmpty()) {
       throw new PackagesUnavailableException(
           "apt has no mirror of Debian among its sources; this store needs one");
@@ -100,22 +101,23 @@ record DebianPackages(Path apt, String release, RegistryClientRunner clients) {
     try {
       return clients.run(
           CLIENT,
-          apt,
+          aptFolder,
           List.of("-o", NO_LOCK, "indextargets", "--format", DebianMirror.ORIGIN_FORMAT));
     } catch (PackagesUnavailableException e) {
       return List.of(); // The machine's lists may be damaged; the fetch does not need them.
     }
   }
 
-  private List<String> apt(Path folder, String... arguments) throws PackagesUnavailableException {
+  private List<String> runApt(Path folder, String... arguments)
+      throws PackagesUnavailableException {
     List<String> words = new ArrayList<>();
     for (String option :
         List.of(
-            "Dir::Etc::sourcelist=" + apt.resolve("sources.list"),
+            "Dir::Etc::sourcelist=" + aptFolder.resolve("sources.list"),
             "Dir::Etc::sourceparts=/dev/null",
-            "Dir::State::lists=" + apt.resolve("lists"),
-            "Dir::State::status=" + apt.resolve("status"),
-            "Dir::Cache=" + apt.resolve("cache"),
+            "Dir::State::lists=" + aptFolder.resolve("lists"),
+            "Dir::State::status=" + aptFolder.resolve("status"),
+            "Dir::Cache=" + aptFolder.resolve("cache"),
             "APT::Install-Recommends=false",
             "APT::Sandbox::User=",
             "Acquire::Languages=none",

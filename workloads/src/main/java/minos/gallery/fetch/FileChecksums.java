@@ -18,7 +18,7 @@ import minos.text.Sha256;
 /**
  * SHA-256 checksums of all files in a folder.
  *
- * @param files by path from the folder
+ * @param files the checksum for each relative path
  */
 record FileChecksums(Map<String, String> files) {
 
@@ -49,7 +49,7 @@ record FileChecksums(Map<String, String> files) {
   }
 
   /** Finds a file in a folder that is missing or has another content; empty if there is none. */
-  Optional<String> changed(Path folder) throws IOException {
+  Optional<String> firstChangedFile(Path folder) throws IOException {
     for (Map.Entry<String, String> file : new TreeMap<>(files).entrySet()) {
       Path path = folder.resolve(file.getKey());
       if (!isFile(path) || !sum(path).equals(file.getValue())) {

@@ -12,7 +12,7 @@ final class MavenPackages {
       new RegistryClient(
           "mvn", RegistryClient.FETCHING, "install Maven (Debian: apt-get install maven)");
 
-  private static final String ALONE = "@jar";
+  private static final String JAR_ONLY_SUFFIX = "@jar";
   private static final String WITHOUT_DEPENDENCIES =
       "<exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>";
 
@@ -54,9 +54,9 @@ final class MavenPackages {
   }
 
   private static String dependency(String artifact) {
-    boolean alone = artifact.endsWith(ALONE);
-    String[] parts = artifact.replace(ALONE, "").split(":", -1);
+    boolean isJarOnly = artifact.endsWith(JAR_ONLY_SUFFIX);
+    String[] parts = artifact.replace(JAR_ONLY_SUFFIX, "").split(":", -1);
     return "    <dependency><groupId>%s</groupId><artifactId>%s</artifactId><version>%s</version>%s</dependency>"
-        .formatted(parts[0], parts[1], parts[2], alone ? WITHOUT_DEPENDENCIES : "");
+        .formatted(parts[0], parts[1], parts[2], isJarOnly ? WITHOUT_DEPENDENCIES : "");
   }
 }

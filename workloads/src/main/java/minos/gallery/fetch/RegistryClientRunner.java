@@ -24,10 +24,10 @@ record RegistryClientRunner(String path, StartProgress progress) {
   private static final Pattern COLORS = Pattern.compile("\\e\\[[0-9;]*m");
 
   /**
-   * How lines of apt-get and Maven begin that name a file to fetch, and those of conda's clients
-   * before the size of all files and the name of a package.
+   * Matches the prefix of a progress line: before a file name (apt-get, Maven), or before the total
+   * size or a package name (conda clients).
    */
-  private static final Pattern FETCHING =
+  private static final Pattern PROGRESS_PREFIX =
       Pattern.compile(
           "Get:\\d+ \\S+ \\S+ (\\S+ )?|\\[INFO\\] Downloading from \\S+ (\\S+/)?"
               + "| *Total( download)?: |Linking ");
@@ -38,35 +38,35 @@ record RegistryClientRunner(String path, StartProgress progress) {
           "(?i)npm err(or|!) (code|syscall|errno) .*|(error|critical) +libmamba could not solve"
               + " .*");
 
-  private static final int SHOWN_MAX = 50;
-  private static final int ERROR_MAX = 200;
+  private static final int MAX_PROGRESS_LENGTH = 50;
+  private static final int MAX_ERROR_LENGTH = 200;
 
   /** Why a client cannot be used on this machine; empty if it can. */
-  Optional<String> unavailable(RegistryClient client) {
+  Optional<String> unavailableReason(RegistryClient client) {
     return LocalProgram.find(client.program(), path).isPresent()
         ? Optional.empty()
-        : Optional.of(client.program() + " is missing: " + client.install());
+        : Optional.of(client.program() + " is missing: " + client.installHint());
   }
 
   /**
    * Runs a client until it ends.
    *
-   * @param folder in which it runs
+   * @param folder the working directory
    * @return its output
    * @throws PackagesUnavailableException if it is missing or fails
    */
   List<String> run(RegistryClient client, Path folder, List<String> arguments)
       throws PackagesUnavailableException {
-    Optional<String> missing = unavailable(client);
+    Optional<String> missing = unavailableReason(client);
     if (missing.isPresent()) {
       throw new PackagesUnavailableException(missing.get());
     }
     LocalProgram program =
         LocalProgram.of(LocalProgram.find(client.program(), path).orElseThrow().toString())
-            .and(arguments)
-            .in(folder)
-            .with("PATH", path)
-            .with("LC_ALL", "C.UTF-8");
+            .withArguments(arguments)
+            .inFolder(folder)
+            .withEnvironment("PATH", path)
+            .withEnvironment("LC_ALL", "C.UTF-8");
     try {
       return output(client, program.start());
     } catch (IOException e) {
@@ -81,7 +81,7 @@ record RegistryClientRunner(String path, StartProgress progress) {
 
   private List<String> output(RegistryClient client, Process process)
       throws IOException, InterruptedException, PackagesUnavailableException {
-    String step = client.step() + " with " + client.program();
+    String step = client.progressLabel() + " with " + client.program();
     progress.at(step, "");
     List<String> lines = new ArrayList<>();
     try (BufferedReader output = process.inputReader(StandardCharsets.UTF_8)) {
@@ -89,7 +89,7 @@ record RegistryClientRunner(String path, StartProgress progress) {
       for (String raw = output.readLine(); raw != null; raw = output.readLine()) {
         String line = COLORS.matcher(raw).replaceAll("");
         lines.add(line);
-        Matcher fetching = FETCHING.matcher(line);
+        Matcher fetching = PROGRESS_PREFIX.matcher(line);
         if (fetching.lookingAt()) {
           progress.at(step, shortened(line.substring(fetching.end())));
         }
@@ -105,21 +105,22 @@ record RegistryClientRunner(String path, StartProgress progress) {
 
   /** The first line that looks like an error, or else the last one. */
   private static String error(List<String> lines) {
-    List<String> said = lines.stream().map(String::strip).filter(line -> !line.isEmpty()).toList();
-    for (int i = 0; i < said.size(); i++) {
-      String line = said.get(i);
+    List<String> nonBlankLines =
+        lines.stream().map(String::strip).filter(line -> !line.isEmpty()).toList();
+    for (int i = 0; i < nonBlankLines.size(); i++) {
+      String line = nonBlankLines.get(i);
       if (ERROR.matcher(line).matches() && !VAGUE_ERROR.matcher(line).matches()) {
-        boolean goesOn = line.endsWith(":") && i + 1 < said.size();
-        return cause(goesOn ? line + " " + said.get(i + 1) : line);
+        boolean continuesOnNextLine = line.endsWith(":") && i + 1 < nonBlankLines.size();
+        return cause(continuesOnNextLine ? line + " " + nonBlankLines.get(i + 1) : line);
       }
     }
-    return said.isEmpty() ? "it printed nothing" : said.getLast();
+    return nonBlankLines.isEmpty() ? "it printed nothing" : nonBlankLines.getLast();
   }
 
   /** The end of a long message, since Maven names the cause last. */
   private static String cause(String line) {
     String text = line.replaceFirst(" -> \\[Help .*", "").replaceFirst("^└─ ", "");
-    while (text.length() > ERROR_MAX && text.contains(": ")) {
+    while (text.length() > MAX_ERROR_LENGTH && text.contains(": ")) {
       text = text.substring(text.indexOf(": ") + 2);
     }
     return text;
@@ -127,6 +128,8 @@ record RegistryClientRunner(String path, StartProgress progress) {
 
   private static String shortened(String line) {
     String text = line.strip();
-    return text.length() > SHOWN_MAX ? text.substring(0, SHOWN_MAX) + "..." : text;
+    return text.length() > MAX_PROGRESS_LENGTH
+        ? text.substring(0, MAX_PROGRESS_LENGTH) + "..."
+        : text;
   }
 }

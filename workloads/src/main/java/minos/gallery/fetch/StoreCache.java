@@ -15,8 +15,8 @@ import minos.local.Folders;
  * The stores that were fetched, each version in a folder of its own: its packages, and the files of
  * the gallery that describe it.
  *
- * @param root in the user's cache folder
- * @param path folders with the clients of registries, as in the variable PATH
+ * @param root a folder in the user's cache folder
+ * @param path the folders to search for registry clients, as in the variable PATH
  */
 public record StoreCache(Path root, String path) {
   private static final RegistryClient COMPILER =
@@ -25,16 +25,19 @@ public record StoreCache(Path root, String path) {
           "compiling its server",
           "install a JDK 17 or later (Debian: apt-get install default-jdk)");
 
-  /** Beside the fetched files: their checksums, after the packages that they belong to. */
+  /**
+   * The file with the checksums of the fetched files; it is written after them, into the same
+   * folder.
+   */
   private static final String CHECKSUMS = "sha256sums";
 
   private static final String LIBRARIES = "lib";
   private static final String JAVA = ".java";
 
-  /** The folder beside those of the stores with sources that all servers in Java use. */
+  /** The folder, next to the stores' folders, with the sources that all Java servers share. */
   private static final String SHARED_SOURCES = "java";
 
-  /** The cache of this user, as the XDG specification has it. */
+  /** The cache of this user, located as the XDG specification defines. */
   public static StoreCache ofUser(Map<String, String> environment) {
     return new StoreCache(
         Folders.userCache(environment).toAbsolutePath().resolve("stores"),
@@ -42,7 +45,7 @@ public record StoreCache(Path root, String path) {
   }
 
   /** Why the packages cannot be fetched on this machine; empty if they can, or already were. */
-  public Optional<String> unavailable(String store, StorePackages packages) {
+  public Optional<String> unavailableReason(String store, StorePackages packages) {
     if (Files.exists(folder(store, packages).resolve(CHECKSUMS))) {
       return Optional.empty();
     }
@@ -60,36 +63,40 @@ public record StoreCache(Path root, String path) {
     if (!packages.conda().isEmpty()) {
       clients.add(CondaPackages.client(runner));
     }
-    return clients.stream().flatMap(client -> runner.unavailable(client).stream()).findFirst();
+    return clients.stream()
+        .flatMap(client -> runner.unavailableReason(client).stream())
+        .findFirst();
   }
 
   /**
-   * Returns the folder of a version, after fetching its packages if it has none.
+   * Returns the folder of a version, and first fetches its packages if they are not cached.
    *
-   * @param files folder with the store's description and what belongs to it
-   * @throws PackagesUnavailableException if they cannot be fetched, or were changed since
+   * @param galleryFolder the folder with the store's description and related files
+   * @throws PackagesUnavailableException if the packages cannot be fetched, or were changed since
    */
-  public Path provide(String store, StorePackages packages, Path files, StartProgress progress)
+  public Path provide(
+      String store, StorePackages packages, Path galleryFolder, StartProgress progress)
       throws PackagesUnavailableException {
-    return provide(store, packages, files, Optional.empty(), progress);
+    return provide(store, packages, galleryFolder, Optional.empty(), progress);
   }
 
   /**
-   * The same for a store whose sources run inside Minos.
+   * Returns the folder of a version, also for a store whose sources run inside Minos.
    *
-   * @param minos the class path with the classes that they use
+   * @param minosClassPath the class path with the Minos classes that such sources use
    */
   public Path provide(
       String store,
       StorePackages packages,
-      Path files,
-      Optional<String> minos,
+      Path galleryFolder,
+      Optional<String> minosClassPath,
       StartProgress progress)
       throws PackagesUnavailableException {
     Path folder = folder(store, packages);
     RegistryClientRunner clients = new RegistryClientRunner(path, progress);
     try {
-      CacheLock.holding(folder, () -> prepare(folder, packages, files, minos, clients));
+      CacheLock.withLock(
+          folder, () -> prepare(folder, packages, galleryFolder, minosClassPath, clients));
       return folder;
     } catch (IOException e) {
       throw new PackagesUnavailableException(
@@ -100,8 +107,8 @@ public record StoreCache(Path root, String path) {
   private void prepare(
       Path folder,
       StorePackages packages,
-      Path files,
-      Optional<String> minos,
+      Path galleryFolder,
+      Optional<String> minosClassPath,
       RegistryClientRunner clients)
       throws IOException, PackagesUnavailableException {
     if (Files.exists(folder.resolve(CHECKSUMS))) {
@@ -109,12 +116,12 @@ public record StoreCache(Path root, String path) {
     } else {
       fetch(packages, folder, clients);
     }
-    copy(files, folder);
+    copy(galleryFolder, folder);
     if (!sources(folder).isEmpty()) {
-      if (minos.isEmpty()) {
-        copy(files.resolveSibling(SHARED_SOURCES), folder);
+      if (minosClassPath.isEmpty()) {
+        copy(galleryFolder.resolveSibling(SHARED_SOURCES), folder);
       }
-      compile(folder, minos, clients);
+      compile(folder, minosClassPath, clients);
     }
   }
 
@@ -131,7 +138,7 @@ public record StoreCache(Path root, String path) {
   private static void requireUnchanged(Path folder)
       throws IOException, PackagesUnavailableException {
     Optional<String> changed =
-        FileChecksums.parse(Files.readString(folder.resolve(CHECKSUMS))).changed(folder);
+        FileChecksums.parse(Files.readString(folder.resolve(CHECKSUMS))).firstChangedFile(folder);
     if (changed.isPresent()) {
       throw new PackagesUnavailableException(
           "%s is not as it was fetched (wrong checksum); delete %s to fetch it again"
@@ -173,32 +180,33 @@ public record StoreCache(Path root, String path) {
     }
   }
 
-  private static void copy(Path files, Path folder) throws IOException {
-    for (Path file : Folders.files(files)) {
-      Path target = folder.resolve(files.relativize(file).toString());
+  private static void copy(Path galleryFolder, Path folder) throws IOException {
+    for (Path file : Folders.files(galleryFolder)) {
+      Path target = folder.resolve(galleryFolder.relativize(file).toString());
       if (Files.exists(target) && Files.mismatch(file, target) < 0) {
         continue;
       }
       Files.createDirectories(target.getParent());
       // A server may be reading the old file.
-      Path written = Files.createTempFile(target.getParent(), ".copy", "");
-      Files.copy(file, written, StandardCopyOption.REPLACE_EXISTING);
-      Files.move(written, target, StandardCopyOption.REPLACE_EXISTING);
+      Path temporaryFile = Files.createTempFile(target.getParent(), ".copy", "");
+      Files.copy(file, temporaryFile, StandardCopyOption.REPLACE_EXISTING);
+      Files.move(temporaryFile, target, StandardCopyOption.REPLACE_EXISTING);
     }
   }
 
-  /** Compiles servers that the gallery has for stores that are Java libraries. */
-  private static void compile(Path folder, Optional<String> minos, RegistryClientRunner clients)
+  /** Compiles the gallery's own servers for stores that are Java libraries. */
+  private static void compile(
+      Path folder, Optional<String> minosClassPath, RegistryClientRunner clients)
       throws IOException, PackagesUnavailableException {
     List<String> sources =
         sources(folder).stream().filter(name -> !isCompiled(folder, name)).toList();
     if (sources.isEmpty()) {
       return;
     }
-    String release = minos.isPresent() ? "21" : "17";
-    String classPath = "lib:lib/*" + minos.map(it -> ":" + it).orElse("");
+    String release = minosClassPath.isPresent() ? "21" : "17";
+    String classPath = "lib:lib/*" + minosClassPath.map(it -> ":" + it).orElse("");
     // Some jars have sources, which javac would compile in place of their classes.
-    List<String> words =
+    List<String> arguments =
         new ArrayList<>(
             List.of(
                 "-nowarn",
@@ -210,8 +218,8 @@ public record StoreCache(Path root, String path) {
                 classPath,
                 "-d",
                 LIBRARIES));
-    words.addAll(sources);
-    clients.run(COMPILER, folder, words);
+    arguments.addAll(sources);
+    clients.run(COMPILER, folder, arguments);
   }
 
   private static List<String> sources(Path folder) throws IOException {

@@ -13,12 +13,12 @@ import minos.local.Folders;
 import minos.store.request.StoreCommandFactory;
 
 /**
- * Makes programs usable that were unpacked but not installed. Each gets a script that starts it
- * with the libraries that were unpacked, too, since this machine may have none of them, or others.
+ * Makes unpacked programs usable without installing them. Each gets a wrapper script that starts it
+ * with the unpacked libraries, since this machine may lack them or have other versions.
  */
 final class UnpackedPrograms {
-  private static final String HERE = "\"${0%/*}/../../root/";
-  private static final int START_OF_FILE = 1 << 14;
+  private static final String ROOT_PREFIX = "\"${0%/*}/../../root/";
+  private static final int HEADER_BYTES = 1 << 14;
 
   private final Path root;
   private final String loader;
@@ -36,14 +36,16 @@ final class UnpackedPrograms {
   }
 
   /**
+   * Writes a wrapper script for each unpacked program.
+   *
    * @param root folder with the unpacked packages, in {@code folder}
    */
-  static void link(Path root, Path folder) throws IOException {
-    Path scripts = Files.createDirectories(folder.resolve(StoreCommandFactory.PROGRAMS));
+  static void writeWrappers(Path root, Path folder) throws IOException {
+    Path scripts = Files.createDirectories(folder.resolve(StoreCommandFactory.PROGRAMS_FOLDER));
     UnpackedPrograms programs = new UnpackedPrograms(root);
-    for (String place : List.of("sbin", "bin", "usr/sbin", "usr/bin")) {
-      if (Files.isDirectory(root.resolve(place))) {
-        try (Stream<Path> files = Files.list(root.resolve(place))) {
+    for (String binFolder : List.of("sbin", "bin", "usr/sbin", "usr/bin")) {
+      if (Files.isDirectory(root.resolve(binFolder))) {
+        try (Stream<Path> files = Files.list(root.resolve(binFolder))) {
           for (Path program : files.filter(Files::isRegularFile).toList()) {
             Path script = scripts.resolve(program.getFileName().toString());
             Files.writeString(script, programs.script(program));
@@ -55,19 +57,19 @@ final class UnpackedPrograms {
   }
 
   private String script(Path program) throws IOException {
-    String name = HERE + root.relativize(program) + "\"";
+    String name = ROOT_PREFIX + root.relativize(program) + "\"";
     return "#!/bin/sh\nexec %s%s \"$@\"\n"
         .formatted(
             loader.isEmpty() || !needsLoader(program)
                 ? ""
-                : HERE + loader + "\" --library-path \"" + libraries + "\" ",
+                : ROOT_PREFIX + loader + "\" --library-path \"" + libraries + "\" ",
             name);
   }
 
   /** Whether it is a binary that uses shared libraries. */
   private static boolean needsLoader(Path program) throws IOException {
     try (InputStream in = Files.newInputStream(program)) {
-      String start = new String(in.readNBytes(START_OF_FILE), StandardCharsets.ISO_8859_1);
+      String start = new String(in.readNBytes(HEADER_BYTES), StandardCharsets.ISO_8859_1);
       return start.startsWith("\u007fELF") && start.contains("/ld-linux");
     }
   }

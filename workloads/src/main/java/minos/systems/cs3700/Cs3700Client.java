@@ -27,9 +27,9 @@ final class Cs3700Client implements Client {
   private final String name;
   private final String id;
   private final int process;
-  private final Cs3700Protocol dialect;
-  private final MessageNetwork post;
-  private @Nullable Asked asked;
+  private final Cs3700Protocol protocol;
+  private final MessageNetwork network;
+  private @Nullable Asked pending;
 
   /** The id of the leader according to the last response. */
   private String lastLeader = Cs3700Protocol.NO_LEADER;
@@ -41,64 +41,66 @@ final class Cs3700Client implements Client {
     }
   }
 
-  Cs3700Client(String name, String id, int process, Cs3700Protocol dialect, MessageNetwork post) {
+  Cs3700Client(
+      String name, String id, int process, Cs3700Protocol protocol, MessageNetwork network) {
     this.name = name;
     this.id = id;
     this.process = process;
-    this.dialect = dialect;
-    this.post = post;
-    post.join(name, this::receive);
+    this.protocol = protocol;
+    this.network = network;
+    network.join(name, this::receive);
   }
 
   @Override
   public void invoke(Op invocation, Consumer<Completion> done) {
-    ask(invocation, dialect.target(process, lastLeader, post::reaches), 0, done);
+    send(invocation, protocol.target(process, lastLeader, network::hasReceiver), 0, done);
   }
 
-  private void ask(Op op, String node, int redirects, Consumer<Completion> done) {
-    Asked next = new Asked(dialect.freshId(), op, node, redirects, done);
-    asked = next;
+  private void send(Op op, String node, int redirects, Consumer<Completion> done) {
+    Asked next = new Asked(protocol.freshId(), op, node, redirects, done);
+    pending = next;
     ObjectNode message =
-        dialect
-            .message(id, dialect.id(node), next.isRead() ? "get" : "put")
+        protocol
+            .message(id, protocol.id(node), next.isRead() ? "get" : "put")
             .put("MID", next.mid)
             .put("key", String.valueOf(op.key()));
     if (!next.isRead()) {
       message.put("value", String.valueOf(op.value()));
     }
-    post.send(name, node, message);
+    network.send(name, node, message);
   }
 
   private void receive(ObjectNode message) {
-    Asked now = asked;
-    if (now == null || !now.mid.equals(message.path("MID").asText())) {
+    Asked request = pending;
+    if (request == null || !request.mid.equals(message.path("MID").asText())) {
       return; // a late answer, or a duplicate
     }
-    asked = null;
+    pending = null;
     lastLeader = message.path("leader").asText();
-    Optional<String> leader = dialect.node(lastLeader);
+    Optional<String> leader = protocol.node(lastLeader);
     String type = message.path("type").asText();
     switch (type) {
       case "ok" -> {
-        Object value = now.isRead() ? value(message.path("value").asText()) : now.op.value();
-        now.done.accept(new Completion(Op.Type.OK, value, Map.of("node", now.node)));
+        Object value =
+            request.isRead() ? value(message.path("value").asText()) : request.op.value();
+        request.done.accept(new Completion(Op.Type.OK, value, Map.of("node", request.node)));
       }
       case "redirect" -> {
         // Followers name a killed leader until the election; asking it would block this client.
-        boolean leaderRuns = leader.isPresent() && post.reaches(leader.get());
-        if (now.isRead() && leaderRuns && now.redirects < REDIRECTS_MAX) {
-          ask(now.op, leader.get(), now.redirects + 1, now.done);
+        boolean leaderRuns = leader.isPresent() && network.hasReceiver(leader.get());
+        if (request.isRead() && leaderRuns && request.redirects < REDIRECTS_MAX) {
+          send(request.op, leader.get(), request.redirects + 1, request.done);
         } else {
-          refused(now, "redirected to " + leader.orElse("no replica"));
+          completeWithError(request, "redirected to " + leader.orElse("no replica"));
         }
       }
-      case "fail" -> refused(now, "the replica answered fail");
-      default -> refused(now, "unexpected answer of type '" + type + "'");
+      case "fail" -> completeWithError(request, "the replica answered fail");
+      default -> completeWithError(request, "unexpected answer of type '" + type + "'");
     }
   }
 
   /**
-   * Converts a value to a number if possible; returns any other text unchanged, and null if it is
+   * Converts a value to a number if possible; returns any other string unchanged, and null if it is
    * empty.
    */
   private static @Nullable Object value(String text) {
@@ -112,16 +114,16 @@ final class Cs3700Client implements Client {
     }
   }
 
-  private void refused(Asked now, String why) {
-    now.done.accept(
+  private void completeWithError(Asked request, String why) {
+    request.done.accept(
         new Completion(
-            now.isRead() ? Op.Type.FAIL : Op.Type.INFO,
-            now.op.value(),
-            Map.of("error", why, "node", now.node)));
+            request.isRead() ? Op.Type.FAIL : Op.Type.INFO,
+            request.op.value(),
+            Map.of("error", why, "node", request.node)));
   }
 
   @Override
   public void close() {
-    post.leave(name);
+    network.leave(name);
   }
 }

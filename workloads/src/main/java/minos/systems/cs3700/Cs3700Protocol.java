@@ -30,11 +30,11 @@ final class Cs3700Protocol implements MessageProtocol {
   static final String BROADCAST = "FFFF";
   static final String NO_LEADER = BROADCAST;
   private static final String ID = "[0-9A-Fa-f]{4}";
-  private static final int CLIENTS_FROM = 0x1000;
-  private static final int CLIENTS = 0xE000;
+  private static final int FIRST_CLIENT_ID = 0x1000;
+  private static final int CLIENT_ID_COUNT = 0xE000;
 
   private final List<String> nodes;
-  private final Map<String, String> names = new HashMap<>();
+  private final Map<String, String> namesById = new HashMap<>();
 
   /**
    * The id of the leader that each node named last; the node that sent the latest message comes
@@ -42,14 +42,14 @@ final class Cs3700Protocol implements MessageProtocol {
    */
   private final Map<String, String> leaders = new LinkedHashMap<>();
 
-  private long messages;
+  private long nextMessageId;
 
   /** Whether a replica has sent a message with another id than its own. */
   private boolean hasForeignIds;
 
   Cs3700Protocol(List<String> nodes) {
     this.nodes = nodes;
-    nodes.forEach(node -> names.put(id(node), node));
+    nodes.forEach(node -> namesById.put(id(node), node));
   }
 
   @Override
@@ -64,14 +64,14 @@ final class Cs3700Protocol implements MessageProtocol {
 
   /** The replica with this id; empty if there is none. */
   Optional<String> node(String id) {
-    return Optional.ofNullable(names.get(id)).filter(nodes::contains);
+    return Optional.ofNullable(namesById.get(id)).filter(nodes::contains);
   }
 
   /**
-   * Returns the replica to which a client sends its next request: the leader. While the replicas
-   * name none, that is the one which the client's last response named, as in the course. Otherwise
-   * a short election would look like a failed request, although the old leader is often elected
-   * again. If that has exited, too, each client has a replica of its own.
+   * Returns the replica for a client's next request: the leader. While no replica names a leader,
+   * the client uses the leader from its last response, as in the course. Otherwise a short election
+   * would look like a failed request, although the old leader is often elected again. If that
+   * replica has exited, too, the clients spread over the running replicas.
    *
    * @param lastLeader id of the leader according to the last response to this client
    * @param running whether a replica is still running
@@ -83,14 +83,14 @@ final class Cs3700Protocol implements MessageProtocol {
         .findFirst()
         .orElseGet(() -> {
           List<String> living = nodes.stream().filter(running).toList();
-          List<String> some = living.isEmpty() ? nodes : living;
-          return some.get(process % some.size());
+          List<String> candidates = living.isEmpty() ? nodes : living;
+          return candidates.get(process % candidates.size());
         });
   }
 
   @Override
-  public List<String> command(List<String> words, String node, OptionalInt port) {
-    List<String> command = new ArrayList<>(words);
+  public List<String> command(List<String> userCommand, String node, OptionalInt port) {
+    List<String> command = new ArrayList<>(userCommand);
     command.add(String.valueOf(port.orElseThrow()));
     command.add(id(node));
     nodes.stream().filter(other -> !other.equals(node)).map(this::id).forEach(command::add);
@@ -133,22 +133,22 @@ final class Cs3700Protocol implements MessageProtocol {
       return new Interpretation.Forward(
           nodes.stream().filter(other -> !other.equals(node)).toList());
     }
-    return names.containsKey(target)
-        ? new Interpretation.Forward(List.of(names.get(target)))
+    return namesById.containsKey(target)
+        ? new Interpretation.Forward(List.of(namesById.get(target)))
         : new Interpretation.Invalid("sent a message to unknown node " + target);
   }
 
   @Override
-  public Client open(int process, MessageNetwork post) {
+  public Client open(int process, MessageNetwork network) {
     String name = "client-" + process;
-    String id = "%04X".formatted(CLIENTS_FROM + process % CLIENTS);
-    names.put(id, name);
-    return new Cs3700Client(name, id, process, this, post);
+    String id = "%04X".formatted(FIRST_CLIENT_ID + process % CLIENT_ID_COUNT);
+    namesById.put(id, name);
+    return new Cs3700Client(name, id, process, this, network);
   }
 
   /** Creates a new id for a message of a client. */
   String freshId() {
-    return "M" + messages++;
+    return "M" + nextMessageId++;
   }
 
   ObjectNode message(String source, String target, String type) {
@@ -161,7 +161,7 @@ final class Cs3700Protocol implements MessageProtocol {
 
   /** The leader according to the last message that named one. */
   String leader() {
-    return List.copyOf(named().values()).reversed().stream()
+    return List.copyOf(reportedLeaders().values()).reversed().stream()
         .filter(id -> !id.equals(NO_LEADER))
         .findFirst()
         .orElse(NO_LEADER);
@@ -183,15 +183,17 @@ final class Cs3700Protocol implements MessageProtocol {
   /** The nodes that consider themselves leader; first the one that most nodes follow. */
   @Override
   public List<String> primaries() {
-    Map<String, String> named = named();
-    return List.copyOf(named.keySet()).reversed().stream()
-        .filter(node -> id(node).equals(named.get(node)))
-        .sorted(Comparator.comparingInt(node -> -Collections.frequency(named.values(), id(node))))
+    Map<String, String> reportedLeaders = reportedLeaders();
+    return List.copyOf(reportedLeaders.keySet()).reversed().stream()
+        .filter(node -> id(node).equals(reportedLeaders.get(node)))
+        .sorted(
+            Comparator.comparingInt(
+                node -> -Collections.frequency(reportedLeaders.values(), id(node))))
         .toList();
   }
 
   /** Returns a copy of {@code leaders}, since other threads call this method, too. */
-  private Map<String, String> named() {
+  private Map<String, String> reportedLeaders() {
     synchronized (leaders) {
       return new LinkedHashMap<>(leaders);
     }

@@ -14,7 +14,7 @@ import minos.systems.kv.KvRequest.Answer;
  * the outcome of the operation.
  *
  * <p>The field {@code object} of the operation names the kind of object: {@code counter}, {@code
- * set}, {@code list}, {@code queue} {@code lock}, or {@code cluster} for membership changes.
+ * set}, {@code list}, {@code queue}, {@code lock}, or {@code cluster} for membership changes.
  * Without the field it is a register. Pure, and the same in every world.
  */
 public record KvOperationTranslator(Op invocation, KvRequest request) {
@@ -24,13 +24,15 @@ public record KvOperationTranslator(Op invocation, KvRequest request) {
   /** What to do after a reply. */
   public sealed interface Step {
     /** Sends another request of the same operation. */
-    record More(KvOperationTranslator call) implements Step {}
+    record NextRequest(KvOperationTranslator call) implements Step {}
 
     /** Ends the operation. */
     record End(Completion completion) implements Step {}
   }
 
   /**
+   * Translates an operation into its first request.
+   *
    * @throws IllegalArgumentException if the store has no such operation, or an argument is wrong
    */
   public static KvOperationTranslator of(Op op) {
@@ -52,6 +54,8 @@ public record KvOperationTranslator(Op invocation, KvRequest request) {
   }
 
   /**
+   * Returns the call to send.
+   *
    * @param readsAnywhere whether any server may answer a read, instead of only the leader
    */
   public ClientCall call(boolean readsAnywhere) {
@@ -65,15 +69,15 @@ public record KvOperationTranslator(Op invocation, KvRequest request) {
    *
    * @param node the node that answered last, if any
    */
-  public Step after(CallOutcome outcome, Optional<String> node) {
+  public Step nextStep(CallOutcome outcome, Optional<String> node) {
     return switch (outcome) {
       case CallOutcome.Ok(var reply) ->
-          switch (request.meaning().apply(reply)) {
+          switch (request.interpreter().apply(reply)) {
             case Answer.Ok(var value) ->
                 new Step.End(new Completion(Op.Type.OK, value, extra(node)));
             case Answer.Fail(String why) -> failed(Op.Type.FAIL, why, node);
-            case Answer.Then(KvRequest next) ->
-                new Step.More(new KvOperationTranslator(invocation, next));
+            case Answer.FollowUp(KvRequest next) ->
+                new Step.NextRequest(new KvOperationTranslator(invocation, next));
           };
       case CallOutcome.Administered(var view) ->
           new Step.End(

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param mayTakeEffect whether the operation may take effect once this request is sent
  */
-record KvRequest(ClientCall call, boolean mayTakeEffect, Function<Reply, Answer> meaning) {
+record KvRequest(ClientCall call, boolean mayTakeEffect, Function<Reply, Answer> interpreter) {
   /** How a reply is interpreted. */
   sealed interface Answer {
     /** The operation succeeded. */
@@ -24,31 +24,31 @@ record KvRequest(ClientCall call, boolean mayTakeEffect, Function<Reply, Answer>
     record Fail(String why) implements Answer {}
 
     /** The operation needs another request, which follows. */
-    record Then(KvRequest next) implements Answer {}
+    record FollowUp(KvRequest next) implements Answer {}
   }
 
   /** Creates a read. */
-  static <R extends Reply> KvRequest ask(
-      StateQuery query, Class<R> expected, Function<R, Answer> meaning) {
-    return new KvRequest(new ClientCall.Ask(query, false), false, expecting(expected, meaning));
+  static <R extends Reply> KvRequest query(
+      StateQuery query, Class<R> expected, Function<R, Answer> interpreter) {
+    return new KvRequest(new ClientCall.Ask(query, false), false, expecting(expected, interpreter));
   }
 
   /** Creates the change that the operation requests. */
   static <R extends Reply> KvRequest change(
-      Change change, Class<R> expected, Function<R, Answer> meaning) {
-    return new KvRequest(new ClientCall.Change(change), true, expecting(expected, meaning));
+      Change change, Class<R> expected, Function<R, Answer> interpreter) {
+    return new KvRequest(new ClientCall.Change(change), true, expecting(expected, interpreter));
   }
 
   /** A copy for a change that must come before the operation, such as creating a queue. */
   KvRequest asPreparation() {
-    return new KvRequest(call, false, meaning);
+    return new KvRequest(call, false, interpreter);
   }
 
   private static <R extends Reply> Function<Reply, Answer> expecting(
-      Class<R> expected, Function<R, Answer> meaning) {
+      Class<R> expected, Function<R, Answer> interpreter) {
     return reply -> {
       if (expected.isInstance(reply)) {
-        return meaning.apply(expected.cast(reply));
+        return interpreter.apply(expected.cast(reply));
       }
       if (reply instanceof Reply.WrongKind(var name, var found)) {
         return new Answer.Fail(name + " is a " + found.name().toLowerCase(Locale.ROOT));

@@ -24,12 +24,12 @@ final class MembershipOperationTranslator {
 
   static KvRequest of(Op op) {
     return switch (op.f()) {
-      case "members" -> asking(new ClusterAdminRequest.Members(), false);
-      case "add" -> joining(op, MembershipChange::add);
-      case "add-learner" -> joining(op, MembershipChange::addLearner);
-      case "remove" -> changing(op, name -> MembershipChange.remove(new NodeId(name)));
+      case "members" -> adminRequest(new ClusterAdminRequest.Members(), false);
+      case "add" -> joinRequest(op, MembershipChange::add);
+      case "add-learner" -> joinRequest(op, MembershipChange::addLearner);
+      case "remove" -> changeRequest(op, name -> MembershipChange.remove(new NodeId(name)));
       case "transfer" ->
-          asking(
+          adminRequest(
               new ClusterAdminRequest.Transfer(Optional.of(new NodeId(String.valueOf(op.value())))),
               true);
       default ->
@@ -37,31 +37,33 @@ final class MembershipOperationTranslator {
     };
   }
 
-  private static KvRequest joining(Op op, BiFunction<NodeId, String, MembershipChange> as) {
-    return changing(
+  private static KvRequest joinRequest(
+      Op op, BiFunction<NodeId, String, MembershipChange> addition) {
+    return changeRequest(
         op,
-        located -> {
-          String[] parts = located.split("=", 2);
-          return as.apply(new NodeId(parts[0]), parts[1]);
+        nameAndAddress -> {
+          String[] parts = nameAndAddress.split("=", 2);
+          return addition.apply(new NodeId(parts[0]), parts[1]);
         });
   }
 
   /** Creates one membership change for all servers that the value of the operation names. */
-  private static KvRequest changing(Op op, Function<String, MembershipChange> of) {
+  private static KvRequest changeRequest(
+      Op op, Function<String, MembershipChange> changeForServer) {
     MembershipChange all =
         Arrays.stream(String.valueOf(op.value()).split(","))
-            .map(of)
+            .map(changeForServer)
             .reduce(MembershipChange::and)
             .orElseThrow();
-    return asking(new ClusterAdminRequest.Change(all), true);
+    return adminRequest(new ClusterAdminRequest.Change(all), true);
   }
 
-  /** The names of the voters; during a change, those before and after it. */
+  /** The names of the voters; during a change, only the new voters. */
   static List<String> voters(ClusterView view) {
     return view.membership().voters().stream().map(NodeId::name).toList();
   }
 
-  private static KvRequest asking(ClusterAdminRequest request, boolean mayTakeEffect) {
+  private static KvRequest adminRequest(ClusterAdminRequest request, boolean mayTakeEffect) {
     return new KvRequest(
         new ClientCall.Administer(request),
         mayTakeEffect,

@@ -1,7 +1,7 @@
 package minos.systems.kv;
 
-import static minos.systems.kv.KvRequest.ask;
 import static minos.systems.kv.KvRequest.change;
+import static minos.systems.kv.KvRequest.query;
 
 import java.util.List;
 import java.util.function.Function;
@@ -19,13 +19,13 @@ import minos.kv.StoredSet;
 import minos.systems.OpArguments;
 import minos.systems.kv.KvRequest.Answer;
 import minos.systems.kv.KvRequest.Answer.Fail;
+import minos.systems.kv.KvRequest.Answer.FollowUp;
 import minos.systems.kv.KvRequest.Answer.Ok;
-import minos.systems.kv.KvRequest.Answer.Then;
 
 /**
- * Translates an operation on an object, whose values are whole numbers.
+ * Translates an operation on an object, whose values are integers.
  *
- * @param name of the object
+ * @param name the name of the object
  */
 record ObjectOperationTranslator(Op op, String name) {
   /** Field of an operation: the owner of the lock (default: the process). */
@@ -37,7 +37,7 @@ record ObjectOperationTranslator(Op op, String name) {
 
   KvRequest onRegister() {
     return switch (op.f()) {
-      case "read", "get" -> ask(new StateQuery.Get(name), Reply.Value.class, this::element);
+      case "read", "get" -> query(new StateQuery.Get(name), Reply.Value.class, this::element);
       case "write", "put" -> write(new Change.Put(name, OpArguments.text(op)), Reply.Done.class);
       case "delete" -> write(new Change.Delete(name), Reply.Done.class);
       case "cas" -> compareAndSet(OperationArguments.pair(op));
@@ -60,7 +60,7 @@ record ObjectOperationTranslator(Op op, String name) {
           write(
               new StoredCounter.Add(name, OpArguments.number(op, op.value())), Reply.Amount.class);
       case "read" ->
-          ask(new StoredCounter.Read(name), Reply.Amount.class, it -> new Ok(it.amount()));
+          query(new StoredCounter.Read(name), Reply.Amount.class, it -> new Ok(it.amount()));
       default -> throw OpArguments.unknown(op, "counters", "add, read");
     };
   }
@@ -71,12 +71,12 @@ record ObjectOperationTranslator(Op op, String name) {
       case "add" -> write(new StoredSet.Add(name, OpArguments.text(op)), Reply.Changed.class);
       case "remove" -> write(new StoredSet.Remove(name, OpArguments.text(op)), Reply.Changed.class);
       case "contains" ->
-          ask(
+          query(
               new StoredSet.Contains(name, OpArguments.text(op)),
               Reply.Found.class,
               it -> new Ok(it.found()));
       case "read" ->
-          ask(
+          query(
               new StoredSet.Read(name),
               Reply.Values.class,
               it -> new Ok(OpArguments.numbers(it.values()).stream().sorted().toList()));
@@ -89,7 +89,7 @@ record ObjectOperationTranslator(Op op, String name) {
     return switch (op.f()) {
       case "append" -> write(new StoredList.Append(name, OpArguments.text(op)), Reply.Amount.class);
       case "read" ->
-          ask(
+          query(
               new StoredList.Read(name),
               Reply.Values.class,
               it -> new Ok(OpArguments.numbers(it.values())));
@@ -114,7 +114,7 @@ record ObjectOperationTranslator(Op op, String name) {
               Reply.Changed.class,
               it -> it.changed() ? new Ok(op.value()) : new Fail("not held"));
       case "read" ->
-          ask(
+          query(
               new StoredLock.Read(name),
               Reply.Holder.class,
               it -> new Ok(it.owner().isPresent() ? it.token() : null));
@@ -127,26 +127,28 @@ record ObjectOperationTranslator(Op op, String name) {
     return switch (op.f()) {
       case "enqueue" -> {
         String element = OpArguments.text(op);
-        yield withId(id -> write(new StoredQueue.Push(id, element), Reply.Done.class));
+        yield withQueueId(id -> write(new StoredQueue.Push(id, element), Reply.Done.class));
       }
       case "dequeue" ->
-          withId(id -> change(new StoredQueue.Pop(id), Reply.Value.class, this::element));
-      case "peek" -> withId(id -> ask(new StoredQueue.Top(id), Reply.Value.class, this::element));
+          withQueueId(id -> change(new StoredQueue.Pop(id), Reply.Value.class, this::element));
+      case "peek" ->
+          withQueueId(id -> query(new StoredQueue.Top(id), Reply.Value.class, this::element));
       case "size" ->
-          withId(
-              id -> ask(new StoredQueue.Size(id), Reply.Amount.class, it -> new Ok(it.amount())));
+          withQueueId(
+              id -> query(new StoredQueue.Size(id), Reply.Amount.class, it -> new Ok(it.amount())));
       default -> throw OpArguments.unknown(op, "queues", "enqueue, dequeue, peek, size");
     };
   }
 
   /** A first request looks up the id of the queue, and a second one creates it if there is none. */
-  private KvRequest withId(LongFunction<KvRequest> request) {
-    Function<Reply.QueueId, Answer> proceed = it -> new Then(request.apply(it.id().orElseThrow()));
+  private KvRequest withQueueId(LongFunction<KvRequest> request) {
+    Function<Reply.QueueId, Answer> proceed =
+        it -> new FollowUp(request.apply(it.id().orElseThrow()));
     KvRequest create = change(new StoredQueue.Create(name), Reply.QueueId.class, proceed);
-    return ask(
+    return query(
         new StoredQueue.IdOf(name),
         Reply.QueueId.class,
-        it -> it.id().isPresent() ? proceed.apply(it) : new Then(create.asPreparation()));
+        it -> it.id().isPresent() ? proceed.apply(it) : new FollowUp(create.asPreparation()));
   }
 
   /** A change that returns its own argument. */

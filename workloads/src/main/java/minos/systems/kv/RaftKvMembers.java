@@ -23,21 +23,23 @@ public final class RaftKvMembers implements Members {
    * The first process number for membership requests, which is greater than that of any process of
    * a test.
    */
-  private static final int FIRST_ADMIN = 1_000_000;
+  private static final int FIRST_ADMIN_PROCESS = 1_000_000;
 
   /**
    * The time limit for membership requests: several times that of one call, since a change waits
    * for the one before.
    */
-  private static final Duration PATIENCE = Duration.ofSeconds(4);
+  private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(4);
 
   private static final Completion NO_ANSWER = new Completion(Op.Type.INFO, null, Map.of());
 
   private final Cluster cluster;
   private final UnaryOperator<String> address;
-  private int admins = FIRST_ADMIN;
+  private int nextAdminProcess = FIRST_ADMIN_PROCESS;
 
   /**
+   * Creates the membership interface of a cluster.
+   *
    * @param address returns the address of a node, as the other nodes see it
    */
   public RaftKvMembers(Cluster cluster, UnaryOperator<String> address) {
@@ -45,41 +47,41 @@ public final class RaftKvMembers implements Members {
     this.address = address;
   }
 
-  private record Asked(String f, String value) {}
+  private record AdminRequest(String f, String value) {}
 
   @Override
   public SortedSet<String> voters() throws FaultNotInjected {
-    Completion answer = all(List.of(new Asked("members", ""))).getFirst();
+    Completion answer = sendAll(List.of(new AdminRequest("members", ""))).getFirst();
     if (answer.type() == Op.Type.OK && answer.value() instanceof List<?> names) {
       return names.stream().map(String::valueOf).collect(Collectors.toCollection(TreeSet::new));
     }
-    throw new FaultNotInjected("no node returned the members of the cluster: " + why(answer));
+    throw new FaultNotInjected("no node returned the members of the cluster: " + errorOf(answer));
   }
 
   @Override
   public List<String> ask(List<Wish> wishes) {
-    List<Asked> asked = wishes.stream().map(this::asked).toList();
-    List<Completion> answers = all(asked);
-    return IntStream.range(0, asked.size())
+    List<AdminRequest> requests = wishes.stream().map(this::toRequest).toList();
+    List<Completion> answers = sendAll(requests);
+    return IntStream.range(0, requests.size())
         .mapToObj(i ->
-            asked.get(i).f()
+            requests.get(i).f()
                 + " "
-                + asked.get(i).value().replaceAll("=[^,]*", "")
+                + requests.get(i).value().replaceAll("=[^,]*", "")
                 + ": "
                 + describe(answers.get(i)))
         .toList();
   }
 
-  private Asked asked(Wish wish) {
+  private AdminRequest toRequest(Wish wish) {
     return switch (wish) {
-      case Wish.Add(String node) -> new Asked("add", located(List.of(node)));
-      case Wish.Learn(List<String> nodes) -> new Asked("add-learner", located(nodes));
-      case Wish.Remove(List<String> nodes) -> new Asked("remove", String.join(",", nodes));
-      case Wish.Transfer(String node) -> new Asked("transfer", node);
+      case Wish.Add(String node) -> new AdminRequest("add", withAddresses(List.of(node)));
+      case Wish.Learn(List<String> nodes) -> new AdminRequest("add-learner", withAddresses(nodes));
+      case Wish.Remove(List<String> nodes) -> new AdminRequest("remove", String.join(",", nodes));
+      case Wish.Transfer(String node) -> new AdminRequest("transfer", node);
     };
   }
 
-  private String located(List<String> nodes) {
+  private String withAddresses(List<String> nodes) {
     return nodes.stream()
         .map(node -> node + "=" + address.apply(node))
         .collect(Collectors.joining(","));
@@ -88,36 +90,38 @@ public final class RaftKvMembers implements Members {
   private static String describe(Completion answer) {
     return switch (answer.type()) {
       case OK -> "done, voters " + answer.value();
-      case FAIL -> "declined (" + why(answer) + ")";
-      case INFO, INVOKE -> "outcome unknown (" + why(answer) + ")";
+      case FAIL -> "declined (" + errorOf(answer) + ")";
+      case INFO, INVOKE -> "outcome unknown (" + errorOf(answer) + ")";
     };
   }
 
-  private static Object why(Completion answer) {
+  private static Object errorOf(Completion answer) {
     return answer.extra().getOrDefault("error", "no answer");
   }
 
   /**
-   * The answers in the order of the requests; without an answer in time, the outcome is unknown.
+   * Sends the requests concurrently, and returns their outcomes in order; a request that times out
+   * has an unknown outcome.
    */
-  private List<Completion> all(List<Asked> questions) {
+  private List<Completion> sendAll(List<AdminRequest> requests) {
     List<CompletableFuture<Completion>> answers = new ArrayList<>();
     List<Client> clients = new ArrayList<>();
-    for (Asked question : questions) {
+    for (AdminRequest request : requests) {
       CompletableFuture<Completion> answer = new CompletableFuture<>();
       answers.add(answer);
-      clients.add(cluster.open(admins++));
-      clients.getLast().invoke(operation(question), answer::complete);
+      clients.add(cluster.open(nextAdminProcess++));
+      clients.getLast().invoke(operation(request), answer::complete);
     }
     boolean ignored =
-        cluster.await(PATIENCE, () -> answers.stream().allMatch(CompletableFuture::isDone));
-    List<Completion> seen = answers.stream().map(answer -> answer.getNow(NO_ANSWER)).toList();
+        cluster.await(REQUEST_TIMEOUT, () -> answers.stream().allMatch(CompletableFuture::isDone));
+    List<Completion> completions =
+        answers.stream().map(answer -> answer.getNow(NO_ANSWER)).toList();
     clients.forEach(Client::close);
-    return seen;
+    return completions;
   }
 
-  private static Op operation(Asked asked) {
+  private static Op operation(AdminRequest request) {
     return new Op(
-        0, 0, 0, Op.Type.INVOKE, asked.f(), null, asked.value(), Map.of("object", "cluster"));
+        0, 0, 0, Op.Type.INVOKE, request.f(), null, request.value(), Map.of("object", "cluster"));
   }
 }

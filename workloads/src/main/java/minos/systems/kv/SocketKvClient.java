@@ -21,18 +21,18 @@ public record SocketKvClient(SocketClient client, boolean readsAnywhere, Time ti
     if (invocation.extra().get(CONTINUE_AT) instanceof String node) {
       client.readFrom(new NodeId(node));
     }
-    ask(KvOperationTranslator.of(invocation), done);
+    send(KvOperationTranslator.of(invocation), done);
   }
 
-  private void ask(KvOperationTranslator call, Consumer<Completion> done) {
+  private void send(KvOperationTranslator call, Consumer<Completion> done) {
     client.call(
         call.call(readsAnywhere), outcome -> time.after(0, () -> onOutcome(call, outcome, done)));
   }
 
   private void onOutcome(
       KvOperationTranslator call, CallOutcome outcome, Consumer<Completion> done) {
-    switch (call.after(outcome, Optional.empty())) {
-      case KvOperationTranslator.Step.More(KvOperationTranslator next) -> ask(next, done);
+    switch (call.nextStep(outcome, Optional.empty())) {
+      case KvOperationTranslator.Step.NextRequest(KvOperationTranslator next) -> send(next, done);
       case KvOperationTranslator.Step.End(Completion completion) -> done.accept(completion);
     }
   }

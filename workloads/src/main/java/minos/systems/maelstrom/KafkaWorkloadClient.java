@@ -29,13 +29,15 @@ final class KafkaWorkloadClient {
   private final Map<String, Long> positions = new TreeMap<>();
 
   /** The positions after the operation under way, if it succeeds. */
-  private final Map<String, Long> reached = new TreeMap<>();
+  private final Map<String, Long> pendingPositions = new TreeMap<>();
 
   private final Map<String, List<Object>> received = new TreeMap<>();
   private @Nullable Object result;
 
   /**
-   * @param logs shared by all clients
+   * Creates the state of one client.
+   *
+   * @param logs the set of used logs, shared by all clients
    */
   KafkaWorkloadClient(Set<String> logs) {
     this.logs = logs;
@@ -48,7 +50,7 @@ final class KafkaWorkloadClient {
    */
   ObjectNode begin(Op op) {
     received.clear();
-    reached.clear();
+    pendingPositions.clear();
     result = op.value();
     JsonNode value = JSON.valueToTree(op.value());
     return switch (op.f()) {
@@ -64,11 +66,11 @@ final class KafkaWorkloadClient {
         yield list;
       }
       case "poll" -> {
-        reached.putAll(positions);
+        pendingPositions.putAll(positions);
         yield poll();
       }
       case "poll-all" -> {
-        logs.forEach(log -> reached.put(log, 0L));
+        logs.forEach(log -> pendingPositions.put(log, 0L));
         yield poll();
       }
       default -> throw new IllegalArgumentException("workload kafka does not support " + op.f());
@@ -80,7 +82,7 @@ final class KafkaWorkloadClient {
   }
 
   private ObjectNode poll() {
-    return withOffsets("poll", reached);
+    return withOffsets("poll", pendingPositions);
   }
 
   private static ObjectNode withOffsets(String type, Map<String, Long> offsets) {
@@ -99,7 +101,7 @@ final class KafkaWorkloadClient {
           result = answer.path("offset").isIntegralNumber() ? answer.path("offset").asLong() : null;
       case "list_committed_offsets_ok" -> assign(op, answer.path(OFFSETS));
       case "poll_ok" -> {
-        Map<String, Long> polled = take(answer.path("msgs"));
+        Map<String, Long> polled = recordMessages(answer.path("msgs"));
         if (!polled.isEmpty()) {
           return Optional.of(
               op.f().equals("poll") ? withOffsets("commit_offsets", polled) : poll());
@@ -107,7 +109,7 @@ final class KafkaWorkloadClient {
         result = Map.copyOf(received);
       }
       default -> {
-        positions.putAll(reached);
+        positions.putAll(pendingPositions);
         result = Map.copyOf(received);
       }
     }
@@ -128,8 +130,8 @@ final class KafkaWorkloadClient {
     positions.putAll(assigned);
   }
 
-  /** Takes the messages of a poll; returns the last offset of each log that has advanced. */
-  private Map<String, Long> take(JsonNode messages) {
+  /** Records the messages of a poll; returns the last offset of each log that has advanced. */
+  private Map<String, Long> recordMessages(JsonNode messages) {
     Map<String, Long> polled = new TreeMap<>();
     for (Map.Entry<String, JsonNode> log : messages.properties()) {
       for (JsonNode pair : log.getValue()) {
@@ -137,8 +139,8 @@ final class KafkaWorkloadClient {
             .computeIfAbsent(log.getKey(), none -> new ArrayList<>())
             .add(JSON.convertValue(pair, Object.class));
         long offset = pair.path(0).asLong();
-        if (offset >= reached.getOrDefault(log.getKey(), 0L)) {
-          reached.put(log.getKey(), offset + 1);
+        if (offset >= pendingPositions.getOrDefault(log.getKey(), 0L)) {
+          pendingPositions.put(log.getKey(), offset + 1);
           polled.put(log.getKey(), offset);
         }
       }

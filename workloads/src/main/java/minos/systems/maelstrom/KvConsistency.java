@@ -43,32 +43,33 @@ sealed interface KvConsistency {
    */
   final class Sequential implements KvConsistency {
     /** Number of states to keep. */
-    private static final long KEPT = 32;
+    private static final long RETAINED_STATES = 32;
 
-    private final RandomGenerator chance;
+    private final RandomGenerator random;
     private final Map<JsonNode, NavigableMap<Long, JsonNode>> versions = new HashMap<>();
-    private final Map<String, Long> seen = new HashMap<>();
-    private long last;
+    private final Map<String, Long> lastSeenByClient = new HashMap<>();
+    private long latestState;
 
-    Sequential(RandomGenerator chance) {
-      this.chance = chance;
+    Sequential(RandomGenerator random) {
+      this.random = random;
     }
 
     @Override
     public @Nullable JsonNode visibleValue(String client, JsonNode key) {
-      long from = Math.max(seen.getOrDefault(client, 0L), last - KEPT + 1);
-      long at = from + chance.nextLong(last - from + 1);
-      seen.put(client, at);
-      return at(key, at);
+      long from =
+          Math.max(lastSeenByClient.getOrDefault(client, 0L), latestState - RETAINED_STATES + 1);
+      long at = from + random.nextLong(latestState - from + 1);
+      lastSeenByClient.put(client, at);
+      return valueAt(key, at);
     }
 
     @Override
     public @Nullable JsonNode latestValue(String client, JsonNode key) {
-      seen.put(client, last);
-      return at(key, last);
+      lastSeenByClient.put(client, latestState);
+      return valueAt(key, latestState);
     }
 
-    private @Nullable JsonNode at(JsonNode key, long state) {
+    private @Nullable JsonNode valueAt(JsonNode key, long state) {
       Map.Entry<Long, JsonNode> version =
           versions.getOrDefault(key, new TreeMap<>()).floorEntry(state);
       return version == null ? null : version.getValue();
@@ -76,14 +77,15 @@ sealed interface KvConsistency {
 
     @Override
     public void replace(String client, JsonNode key, JsonNode value) {
-      last++;
-      NavigableMap<Long, JsonNode> of = versions.computeIfAbsent(key, none -> new TreeMap<>());
-      of.put(last, value);
-      Long oldest = of.floorKey(last - KEPT);
+      latestState++;
+      NavigableMap<Long, JsonNode> keyVersions =
+          versions.computeIfAbsent(key, none -> new TreeMap<>());
+      keyVersions.put(latestState, value);
+      Long oldest = keyVersions.floorKey(latestState - RETAINED_STATES);
       if (oldest != null) {
-        of.headMap(oldest, false).clear();
+        keyVersions.headMap(oldest, false).clear();
       }
-      seen.put(client, last);
+      lastSeenByClient.put(client, latestState);
     }
   }
 
@@ -94,41 +96,41 @@ sealed interface KvConsistency {
   final class LastWriteWins implements KvConsistency {
     private static final int REPLICAS = 5;
 
-    private final RandomGenerator chance;
-    private final List<Map<JsonNode, Stamped>> replicas =
-        Stream.<Map<JsonNode, Stamped>>generate(HashMap::new).limit(REPLICAS).toList();
+    private final RandomGenerator random;
+    private final List<Map<JsonNode, TimestampedValue>> replicas =
+        Stream.<Map<JsonNode, TimestampedValue>>generate(HashMap::new).limit(REPLICAS).toList();
     private final long[] clocks = new long[REPLICAS];
-    private int met;
+    private int chosenReplica;
 
-    private record Stamped(long time, JsonNode value) {}
+    private record TimestampedValue(long time, JsonNode value) {}
 
-    LastWriteWins(RandomGenerator chance) {
-      this.chance = chance;
+    LastWriteWins(RandomGenerator random) {
+      this.random = random;
     }
 
     @Override
     public @Nullable JsonNode visibleValue(String client, JsonNode key) {
       gossip(key);
-      met = chance.nextInt(REPLICAS);
+      chosenReplica = random.nextInt(REPLICAS);
       return latestValue(client, key);
     }
 
     @Override
     public @Nullable JsonNode latestValue(String client, JsonNode key) {
-      Stamped found = replicas.get(met).get(key);
+      TimestampedValue found = replicas.get(chosenReplica).get(key);
       return found == null ? null : found.value;
     }
 
     @Override
     public void replace(String client, JsonNode key, JsonNode value) {
-      replicas.get(met).put(key, new Stamped(++clocks[met], value));
+      replicas.get(chosenReplica).put(key, new TimestampedValue(++clocks[chosenReplica], value));
     }
 
     private void gossip(JsonNode key) {
-      int source = chance.nextInt(REPLICAS);
-      int target = chance.nextInt(REPLICAS);
-      Stamped sent = replicas.get(source).get(key);
-      Stamped known = replicas.get(target).get(key);
+      int source = random.nextInt(REPLICAS);
+      int target = random.nextInt(REPLICAS);
+      TimestampedValue sent = replicas.get(source).get(key);
+      TimestampedValue known = replicas.get(target).get(key);
       clocks[target] = Math.max(clocks[target], clocks[source]);
       if (sent != null && (known == null || known.time < sent.time)) {
         replicas.get(target).put(key, sent);

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * A key-value service for nodes: {@code lin-kv}, {@code seq-kv} or {@code lww-kv}, depending on its
  * consistency.
  */
-record KvService(KvConsistency states) implements MaelstromServices.Service {
+record KvService(KvConsistency consistency) implements MaelstromServices.Service {
   // The codes of errors in Maelstrom's doc/protocol.md.
   static final int KEY_DOES_NOT_EXIST = 20;
   private static final int PRECONDITION_FAILED = 22;
@@ -25,8 +25,8 @@ record KvService(KvConsistency states) implements MaelstromServices.Service {
       case "read" -> Optional.of(read(client, key));
       case "write" -> {
         JsonNode unused =
-            states.visibleValue(client, key); // chooses the state that the write changes
-        states.replace(client, key, value(request, "value"));
+            consistency.visibleValue(client, key); // chooses the state that the write changes
+        consistency.replace(client, key, value(request, "value"));
         yield Optional.of(ok("write"));
       }
       case "cas" -> Optional.of(cas(client, key, request));
@@ -35,8 +35,8 @@ record KvService(KvConsistency states) implements MaelstromServices.Service {
   }
 
   private ObjectNode read(String client, JsonNode key) {
-    JsonNode found = states.visibleValue(client, key);
-    return found == null ? noKey(key) : ok("read").set("value", found);
+    JsonNode current = consistency.visibleValue(client, key);
+    return current == null ? noKey(key) : ok("read").set("value", current);
   }
 
   /**
@@ -44,26 +44,26 @@ record KvService(KvConsistency states) implements MaelstromServices.Service {
    * if that value is old. Otherwise it must also succeed on the latest value, which it changes.
    */
   private ObjectNode cas(String client, JsonNode key, JsonNode request) {
-    ObjectNode early = objection(states.visibleValue(client, key), key, request);
-    if (early != null) {
-      return early;
+    ObjectNode errorOnVisible = casError(consistency.visibleValue(client, key), key, request);
+    if (errorOnVisible != null) {
+      return errorOnVisible;
     }
-    ObjectNode late = objection(states.latestValue(client, key), key, request);
-    if (late == null) {
-      states.replace(client, key, value(request, "to"));
+    ObjectNode errorOnLatest = casError(consistency.latestValue(client, key), key, request);
+    if (errorOnLatest == null) {
+      consistency.replace(client, key, value(request, "to"));
     }
-    return late == null ? ok("cas") : late;
+    return errorOnLatest == null ? ok("cas") : errorOnLatest;
   }
 
-  private static @Nullable ObjectNode objection(
-      @Nullable JsonNode found, JsonNode key, JsonNode request) {
-    if (found == null) {
+  private static @Nullable ObjectNode casError(
+      @Nullable JsonNode current, JsonNode key, JsonNode request) {
+    if (current == null) {
       return request.path("create_if_not_exists").asBoolean() ? null : noKey(key);
     }
     JsonNode expected = value(request, "from");
-    return Objects.equals(found, expected)
+    return Objects.equals(current, expected)
         ? null
-        : error(PRECONDITION_FAILED, "expected " + expected + ", found " + found);
+        : error(PRECONDITION_FAILED, "expected " + expected + ", found " + current);
   }
 
   private static JsonNode value(JsonNode request, String field) {

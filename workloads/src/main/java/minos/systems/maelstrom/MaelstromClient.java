@@ -18,10 +18,10 @@ import org.jspecify.annotations.Nullable;
 final class MaelstromClient implements Client {
   private final String name;
   private int node;
-  private final MaelstromProtocol dialect;
-  private final MessageNetwork post;
+  private final MaelstromProtocol protocol;
+  private final MessageNetwork network;
   private final Optional<KafkaWorkloadClient> consumer;
-  private @Nullable Asked asked;
+  private @Nullable PendingOperation pending;
 
   /** A request that has no answer yet. */
   private record OpenRequest(String node, String type) {}
@@ -32,64 +32,65 @@ final class MaelstromClient implements Client {
    * @param open requests without an answer, by id
    * @param answers answers so far, by node, if all nodes are asked
    */
-  private record Asked(
+  private record PendingOperation(
       Op op, Map<Long, OpenRequest> open, Map<String, Object> answers, Consumer<Completion> done) {}
 
-  MaelstromClient(String name, int process, MaelstromProtocol dialect, MessageNetwork post) {
+  MaelstromClient(String name, int process, MaelstromProtocol protocol, MessageNetwork network) {
     this.name = name;
-    this.node = process % dialect.nodes().size();
-    this.dialect = dialect;
-    this.post = post;
-    this.consumer = dialect.newConsumer();
-    post.join(name, this::receive);
+    this.node = process % protocol.nodes().size();
+    this.protocol = protocol;
+    this.network = network;
+    this.consumer = protocol.newConsumer();
+    network.join(name, this::receive);
   }
 
   @Override
   public void invoke(Op invocation, Consumer<Completion> done) {
-    Asked next = new Asked(invocation, new HashMap<>(), new TreeMap<>(), done);
-    asked = next;
-    node = Client.position(invocation, dialect.nodes(), node);
+    PendingOperation next =
+        new PendingOperation(invocation, new HashMap<>(), new TreeMap<>(), done);
+    pending = next;
+    node = Client.position(invocation, protocol.nodes(), node);
     List<String> targets =
         WorkloadRpcTranslator.isReadAll(invocation)
-            ? dialect.nodes()
-            : List.of(dialect.nodes().get(node));
+            ? protocol.nodes()
+            : List.of(protocol.nodes().get(node));
     for (String target : targets) {
       send(
           next,
           target,
           consumer
               .map(each -> each.begin(invocation))
-              .orElseGet(() -> dialect.rpc().request(invocation)));
+              .orElseGet(() -> protocol.rpc().request(invocation)));
     }
   }
 
-  private void send(Asked now, String target, ObjectNode request) {
-    long id = dialect.freshId();
-    now.open.put(id, new OpenRequest(target, request.path("type").asText()));
-    post.send(name, target, dialect.message(name, target, request.put("msg_id", id)));
+  private void send(PendingOperation operation, String target, ObjectNode request) {
+    long id = protocol.freshId();
+    operation.open.put(id, new OpenRequest(target, request.path("type").asText()));
+    network.send(name, target, protocol.message(name, target, request.put("msg_id", id)));
   }
 
   /**
    * Why a message violates the protocol as an answer to this client; empty if it is a correct
-   * answer, or no answer at all. Late and repeated answers, and those of other nodes to which the
-   * request was forwarded, are ignored as in Maelstrom.
+   * answer, or not an answer. As in Maelstrom, late and repeated answers are ignored, and so are
+   * answers of other nodes to which the request was forwarded.
    *
-   * @param from node that sent it
+   * @param from the sending node
    */
-  Optional<String> objection(String from, ObjectNode body) {
-    Asked now = asked;
-    if (now == null) {
+  Optional<String> protocolViolation(String from, ObjectNode body) {
+    PendingOperation operation = pending;
+    if (operation == null) {
       return Optional.empty();
     }
     String type = body.path("type").asText();
     JsonNode id = body.path("in_reply_to");
     if (!id.isIntegralNumber()) {
-      return now.open.values().stream()
+      return operation.open.values().stream()
               .anyMatch(open -> open.node.equals(from) && type.equals(open.type + "_ok"))
           ? Optional.of("answered a client without 'in_reply_to'")
           : Optional.empty();
     }
-    OpenRequest open = now.open.get(id.asLong());
+    OpenRequest open = operation.open.get(id.asLong());
     if (open == null) {
       return Optional.empty();
     }
@@ -106,46 +107,48 @@ final class MaelstromClient implements Client {
 
   private void receive(ObjectNode message) {
     JsonNode body = message.path("body");
-    Asked now = asked;
-    OpenRequest open = now == null ? null : now.open.remove(body.path("in_reply_to").asLong());
-    if (now == null || open == null) {
+    PendingOperation operation = pending;
+    OpenRequest open =
+        operation == null ? null : operation.open.remove(body.path("in_reply_to").asLong());
+    if (operation == null || open == null) {
       return;
     }
-    if (dialect.rpc().readsZero(body)) {
-      dialect.remark(
+    if (protocol.rpc().readsZero(body)) {
+      protocol.addRemark(
           "the program returned 0 for keys that do not exist; Maelstrom's protocol asks for null");
     }
-    Completion completion = dialect.rpc().completion(now.op, open.node, body);
+    Completion completion = protocol.rpc().completion(operation.op, open.node, body);
     if (consumer.isPresent() && completion.type() == Op.Type.OK) {
-      continueWith(consumer.get(), now, open.node, body);
+      continueWith(consumer.get(), operation, open.node, body);
       return;
     }
-    if (!WorkloadRpcTranslator.isReadAll(now.op) || completion.type() != Op.Type.OK) {
-      end(now, completion);
+    if (!WorkloadRpcTranslator.isReadAll(operation.op) || completion.type() != Op.Type.OK) {
+      complete(operation, completion);
       return;
     }
-    now.answers.put(open.node, Objects.requireNonNullElse(completion.value(), List.of()));
-    if (now.open.isEmpty()) {
-      end(now, new Completion(Op.Type.OK, now.answers, Map.of()));
+    operation.answers.put(open.node, Objects.requireNonNullElse(completion.value(), List.of()));
+    if (operation.open.isEmpty()) {
+      complete(operation, new Completion(Op.Type.OK, operation.answers, Map.of()));
     }
   }
 
-  private void continueWith(KafkaWorkloadClient reader, Asked now, String target, JsonNode answer) {
-    Optional<ObjectNode> next = reader.next(now.op, answer);
+  private void continueWith(
+      KafkaWorkloadClient reader, PendingOperation operation, String target, JsonNode answer) {
+    Optional<ObjectNode> next = reader.next(operation.op, answer);
     if (next.isPresent()) {
-      send(now, target, next.get());
+      send(operation, target, next.get());
     } else {
-      end(now, new Completion(Op.Type.OK, reader.result(), Map.of("node", target)));
+      complete(operation, new Completion(Op.Type.OK, reader.result(), Map.of("node", target)));
     }
   }
 
-  private void end(Asked now, Completion completion) {
-    asked = null;
-    now.done.accept(completion);
+  private void complete(PendingOperation operation, Completion completion) {
+    pending = null;
+    operation.done.accept(completion);
   }
 
   @Override
   public void close() {
-    post.leave(name);
+    network.leave(name);
   }
 }

@@ -29,8 +29,8 @@ final class MaelstromProtocol implements MessageProtocol {
   /** Sender of the first messages, before there are clients. */
   private static final String MINOS = "c0";
 
-  private static final long INIT = 1;
-  private static final long TOPOLOGY = 2;
+  private static final long INIT_MESSAGE_ID = 1;
+  private static final long TOPOLOGY_MESSAGE_ID = 2;
 
   private final List<String> nodes;
   private final WorkloadRpcTranslator rpc;
@@ -38,20 +38,22 @@ final class MaelstromProtocol implements MessageProtocol {
   private final MaelstromServices services;
   private final Map<String, MaelstromClient> clients = new HashMap<>();
 
-  /** The first message that each node has not answered yet, by its id. */
+  /** For each node, the id of the handshake message that it has not answered yet. */
   private final Map<String, Long> unanswered = new ConcurrentHashMap<>();
 
-  private final AtomicLong messages = new AtomicLong();
+  private final AtomicLong nextMessageId = new AtomicLong();
 
   private final Set<String> remarks = new TreeSet<>();
 
   /** The logs of the workload kafka that clients have used. */
   private final Set<String> logs = new TreeSet<>();
 
-  private long requests = TOPOLOGY;
+  private long lastRequestId = TOPOLOGY_MESSAGE_ID;
 
   /**
-   * @param neighbors of each node, in broadcast workloads
+   * Creates the protocol for one cluster.
+   *
+   * @param neighbors the topology for broadcast workloads
    * @param seed random seed of the services
    */
   MaelstromProtocol(
@@ -68,25 +70,25 @@ final class MaelstromProtocol implements MessageProtocol {
   }
 
   @Override
-  public void begin(MessageNetwork post) {
-    services.join(post, this);
+  public void begin(MessageNetwork network) {
+    services.join(network, this);
   }
 
   @Override
-  public List<String> command(List<String> words, String node, OptionalInt port) {
-    return words;
+  public List<String> command(List<String> userCommand, String node, OptionalInt port) {
+    return userCommand;
   }
 
   @Override
   public Optional<ObjectNode> firstMessage(String node) {
-    ObjectNode body = body("init", INIT).put("node_id", node);
+    ObjectNode body = body("init", INIT_MESSAGE_ID).put("node_id", node);
     nodes.forEach(body.putArray("node_ids")::add);
-    unanswered.put(node, INIT);
+    unanswered.put(node, INIT_MESSAGE_ID);
     return Optional.of(message(MINOS, node, body));
   }
 
   private ObjectNode topology(String node) {
-    ObjectNode body = body("topology", TOPOLOGY);
+    ObjectNode body = body("topology", TOPOLOGY_MESSAGE_ID);
     body.set("topology", JsonTrees.tree(neighbors.neighbors(nodes)));
     return message(MINOS, node, body);
   }
@@ -98,7 +100,7 @@ final class MaelstromProtocol implements MessageProtocol {
   /** Creates a message with a new id, which some programs need. */
   ObjectNode message(String source, String target, ObjectNode body) {
     return JsonTrees.object()
-        .put("id", messages.getAndIncrement())
+        .put("id", nextMessageId.getAndIncrement())
         .put("src", source)
         .put("dest", target)
         .set("body", body);
@@ -134,17 +136,18 @@ final class MaelstromProtocol implements MessageProtocol {
     }
     String target = message.path("dest").asText();
     if (target.equals(MINOS)) {
-      return beginning(node, body);
+      return interpretHandshake(node, body);
     }
     if (!isKnown(target)) {
       return new Interpretation.Invalid("sent a message to unknown node " + target);
     }
-    Optional<String> objection =
-        Optional.ofNullable(clients.get(target)).flatMap(client -> client.objection(node, body));
-    if (objection.isPresent()) {
-      return new Interpretation.Invalid(objection.get());
+    Optional<String> violation =
+        Optional.ofNullable(clients.get(target))
+            .flatMap(client -> client.protocolViolation(node, body));
+    if (violation.isPresent()) {
+      return new Interpretation.Invalid(violation.get());
     }
-    message.put("id", messages.getAndIncrement());
+    message.put("id", nextMessageId.getAndIncrement());
     return new Interpretation.Forward(List.of(target));
   }
 
@@ -156,30 +159,30 @@ final class MaelstromProtocol implements MessageProtocol {
         || name.equals(MINOS);
   }
 
-  /** Interprets an answer to the first messages; repeated answers are ignored. */
-  private Interpretation beginning(String node, ObjectNode body) {
+  /** Interprets an answer to {@code init} or {@code topology}; repeated answers are ignored. */
+  private Interpretation interpretHandshake(String node, ObjectNode body) {
     Long id = unanswered.get(node);
     if (id == null) {
       return new Interpretation.Forward(List.of());
     }
-    String asked = id == INIT ? "init" : "topology";
+    String requestType = id == INIT_MESSAGE_ID ? "init" : "topology";
     String type = body.path("type").asText();
-    if (!type.equals(asked + "_ok")) {
+    if (!type.equals(requestType + "_ok")) {
       return new Interpretation.Invalid(
-          "answered %s with '%s'".formatted(asked, type.isEmpty() ? "nothing" : type));
+          "answered %s with '%s'".formatted(requestType, type.isEmpty() ? "nothing" : type));
     }
     unanswered.remove(node);
-    if (id == INIT && rpc.workload().equals(WorkloadRpcTranslator.BROADCAST)) {
-      unanswered.put(node, TOPOLOGY);
+    if (id == INIT_MESSAGE_ID && rpc.workload().equals(WorkloadRpcTranslator.BROADCAST)) {
+      unanswered.put(node, TOPOLOGY_MESSAGE_ID);
       return new Interpretation.Reply(topology(node));
     }
     return new Interpretation.Ready();
   }
 
   @Override
-  public Client open(int process, MessageNetwork post) {
+  public Client open(int process, MessageNetwork network) {
     String name = "c" + (process + 1);
-    MaelstromClient client = new MaelstromClient(name, process, this, post);
+    MaelstromClient client = new MaelstromClient(name, process, this, network);
     clients.put(name, client);
     return client;
   }
@@ -200,7 +203,7 @@ final class MaelstromProtocol implements MessageProtocol {
   }
 
   /** Records a mistake of the programs that Minos tolerates, unless it is already known. */
-  void remark(String line) {
+  void addRemark(String line) {
     remarks.add(line);
   }
 
@@ -211,7 +214,7 @@ final class MaelstromProtocol implements MessageProtocol {
 
   /** Creates a new id for a client's request. */
   long freshId() {
-    return ++requests;
+    return ++lastRequestId;
   }
 
   /** Returns nothing, because Maelstrom's protocol has no message about leaders. */

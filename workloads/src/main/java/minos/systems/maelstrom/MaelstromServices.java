@@ -20,11 +20,13 @@ final class MaelstromServices {
   private final Map<String, Service> services;
 
   /** The services that have ignored a message; only the first message of each is reported. */
-  private final Set<String> ignoring = new HashSet<>();
+  private final Set<String> reportedServices = new HashSet<>();
 
   /** A service that answers requests of nodes. Called on the event loop of the run only. */
   interface Service {
     /**
+     * Answers a request.
+     *
      * @param client sender of the request
      * @return the body of the answer; empty if the service does not know the type of the request
      */
@@ -32,12 +34,12 @@ final class MaelstromServices {
   }
 
   MaelstromServices(long seed) {
-    SplittableRandom chance = new SplittableRandom(seed);
+    SplittableRandom random = new SplittableRandom(seed);
     services =
         Map.of(
             "lin-kv", new KvService(new KvConsistency.Linearizable()),
-            "seq-kv", new KvService(new KvConsistency.Sequential(chance.split())),
-            "lww-kv", new KvService(new KvConsistency.LastWriteWins(chance.split())),
+            "seq-kv", new KvService(new KvConsistency.Sequential(random.split())),
+            "lww-kv", new KvService(new KvConsistency.LastWriteWins(random.split())),
             "lin-tso", new TimestampService());
   }
 
@@ -46,15 +48,17 @@ final class MaelstromServices {
   }
 
   /**
+   * Adds all services to the network.
+   *
    * @param protocol creates the answers
    */
-  void join(MessageNetwork post, MaelstromProtocol protocol) {
+  void join(MessageNetwork network, MaelstromProtocol protocol) {
     for (String name : services.keySet()) {
-      post.joinAsService(
+      network.joinAsService(
           name,
           message ->
               reply(name, message, protocol)
-                  .ifPresent(reply -> post.send(name, reply.path("dest").asText(), reply)));
+                  .ifPresent(reply -> network.send(name, reply.path("dest").asText(), reply)));
     }
   }
 
@@ -67,8 +71,8 @@ final class MaelstromServices {
     JsonNode request = message.path("body");
     Optional<ObjectNode> answer =
         Objects.requireNonNull(services.get(name)).answer(client, request);
-    if (answer.isEmpty() && ignoring.add(name)) {
-      protocol.remark(
+    if (answer.isEmpty() && reportedServices.add(name)) {
+      protocol.addRemark(
           "%s ignored messages of unknown type, first '%s' from %s"
               .formatted(name, request.path("type").asText(), client));
     }

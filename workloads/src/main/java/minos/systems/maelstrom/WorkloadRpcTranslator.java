@@ -47,13 +47,15 @@ record WorkloadRpcTranslator(String workload) {
 
   private static final String READ = "read";
 
-  /** Operations that change no data, so that they have failed after any error. */
+  /** Operations that change no data, so that any error counts as a definite failure. */
   private static final Set<String> READS = Set.of(READ, READ_ALL, "assign", "poll", "poll-all");
 
   /**
-   * Error codes that mean "had no effect", from doc/protocol.md. Any other code leaves that open.
+   * Error codes that mean "had no effect", from doc/protocol.md. With any other code, the outcome
+   * is unknown.
    */
-  private static final Set<Integer> DEFINITE = Set.of(1, 10, 11, 12, 14, 20, 21, 22, 30);
+  private static final Set<Integer> DEFINITE_ERROR_CODES =
+      Set.of(1, 10, 11, 12, 14, 20, 21, 22, 30);
 
   /** Whether the operation reads from all nodes and returns each node's answer. */
   static boolean isReadAll(Op op) {
@@ -61,6 +63,8 @@ record WorkloadRpcTranslator(String workload) {
   }
 
   /**
+   * Returns the request body for an operation.
+   *
    * @throws IllegalArgumentException if no supported workload has this operation
    */
   ObjectNode request(Op op) {
@@ -72,7 +76,7 @@ record WorkloadRpcTranslator(String workload) {
       case BROADCAST -> body.set("message", value);
       case "add" -> body.set(workload.equals(G_SET) ? "element" : "delta", value);
       case "txn" -> body.set("txn", value);
-      case READ, "write", "cas" -> keyed(op, body, value);
+      case READ, "write", "cas" -> addKeyAndValue(op, body, value);
       default ->
           throw new IllegalArgumentException(
               "workload " + workload + " does not support " + op.f());
@@ -80,7 +84,7 @@ record WorkloadRpcTranslator(String workload) {
     return body;
   }
 
-  private static void keyed(Op op, ObjectNode body, JsonNode value) {
+  private static void addKeyAndValue(Op op, ObjectNode body, JsonNode value) {
     if (op.key() != null) {
       body.set("key", JSON.valueToTree(op.key()));
     }
@@ -145,8 +149,8 @@ record WorkloadRpcTranslator(String workload) {
       return new Completion(Op.Type.OK, null, Map.of("node", node));
     }
     String error = (code + " " + body.path("text").asText()).strip();
-    boolean certain = READS.contains(op.f()) || DEFINITE.contains(code);
+    boolean isDefinite = READS.contains(op.f()) || DEFINITE_ERROR_CODES.contains(code);
     return new Completion(
-        certain ? Op.Type.FAIL : Op.Type.INFO, op.value(), Map.of("error", error, "node", node));
+        isDefinite ? Op.Type.FAIL : Op.Type.INFO, op.value(), Map.of("error", error, "node", node));
   }
 }

@@ -13,7 +13,7 @@ final class ConvergenceCheck {
   private ConvergenceCheck() {}
 
   /** Why the servers have not reached the same state yet: leader, membership, logs, or data. */
-  static Optional<String> obstacle(List<SimulatedKvServer> servers) {
+  static Optional<String> whyNotConverged(List<SimulatedKvServer> servers) {
     List<SimulatedKvServer> leaders =
         servers.stream().filter(server -> server.status().role() == Role.LEADER).toList();
     if (leaders.size() != 1) {
@@ -24,27 +24,27 @@ final class ConvergenceCheck {
     if (members.isJoint()) {
       return Optional.of("a membership change is not complete");
     }
-    List<SimulatedKvServer> here =
+    List<SimulatedKvServer> memberServers =
         servers.stream()
             .filter(server -> members.members().containsKey(server.status().self()))
             .toList();
-    return here.stream()
+    return memberServers.stream()
         .flatMap(server -> lag(server.status(), leader.status()).stream())
         .findFirst()
-        .or(() -> difference(here, leader));
+        .or(() -> difference(memberServers, leader));
   }
 
-  private static Optional<String> lag(RaftCore.Status follows, RaftCore.Status leads) {
-    return follows.term() == leads.term() && follows.commitIndex() == leads.log().lastIndex()
+  private static Optional<String> lag(RaftCore.Status follower, RaftCore.Status leader) {
+    return follower.term() == leader.term() && follower.commitIndex() == leader.log().lastIndex()
         ? Optional.empty()
         : Optional.of(
             "%s has commit index %d in term %d, but the leader's log ends at index %d in term %d"
                 .formatted(
-                    follows.self(),
-                    follows.commitIndex(),
-                    follows.term(),
-                    leads.log().lastIndex(),
-                    leads.term()));
+                    follower.self(),
+                    follower.commitIndex(),
+                    follower.term(),
+                    leader.log().lastIndex(),
+                    leader.term()));
   }
 
   /**

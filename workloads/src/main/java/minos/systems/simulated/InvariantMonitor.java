@@ -23,16 +23,18 @@ import minos.raft.NodeId;
  */
 final class InvariantMonitor {
   private final Map<NodeId, MonitoredServer> servers = new TreeMap<>();
-  private final SafetyChecker oracle = new SafetyChecker(servers, new StateMachineModel());
-  private final LivenessChecker watch;
+  private final SafetyChecker safety = new SafetyChecker(servers, new StateMachineModel());
+  private final LivenessChecker liveness;
   private final LongSupplier nanos;
-  private Optional<Sighting> sighting = Optional.empty();
+  private Optional<Sighting> firstViolation = Optional.empty();
 
   /**
+   * Creates the monitor for these servers.
+   *
    * @param nanos clock of the cluster
    */
   InvariantMonitor(List<NodeId> ids, TimingAssumptions timing, LongSupplier nanos) {
-    this.watch = new LivenessChecker(oracle, timing);
+    this.liveness = new LivenessChecker(safety, timing);
     this.nanos = nanos;
     ids.forEach(id -> servers.put(id, new MonitoredServer(id, Membership.of(ids), this)));
   }
@@ -41,29 +43,29 @@ final class InvariantMonitor {
     return Objects.requireNonNull(servers.get(new NodeId(name)));
   }
 
-  SafetyChecker oracle() {
-    return oracle;
+  SafetyChecker safety() {
+    return safety;
   }
 
-  LivenessChecker watch() {
-    return watch;
+  LivenessChecker liveness() {
+    return liveness;
   }
 
-  Optional<Sighting> sighting() {
-    return sighting;
+  Optional<Sighting> firstViolation() {
+    return firstViolation;
   }
 
   /** Runs a check, unless a violation was already found. An exception is a violation, too. */
-  void check(Runnable at) {
-    if (sighting.isPresent()) {
+  void check(Runnable assertions) {
+    if (firstViolation.isPresent()) {
       return;
     }
     try {
-      at.run();
+      assertions.run();
     } catch (PropertyViolationError e) {
-      sighting = Optional.of(new Sighting(e.property(), e.what(), nanos.getAsLong()));
+      firstViolation = Optional.of(new Sighting(e.property(), e.details(), nanos.getAsLong()));
     } catch (RuntimeException e) {
-      sighting = Optional.of(new Sighting("Sanity", e.toString(), nanos.getAsLong()));
+      firstViolation = Optional.of(new Sighting("Sanity", e.toString(), nanos.getAsLong()));
     }
   }
 }

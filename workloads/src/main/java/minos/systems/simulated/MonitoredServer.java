@@ -36,21 +36,21 @@ final class MonitoredServer implements ObservedServer, ReplicaListener {
   private static final long LATE_NANOS = 1_000_000;
 
   /** A read in progress: when it began, and the lowest index that it must see. */
-  private record Asked(long at, long floor) {}
+  private record PendingRead(long startNanos, long minIndex) {}
 
   private final NodeId id;
   private final Membership initial;
-  private final InvariantMonitor witness;
-  private final Map<Long, Asked> asked = new HashMap<>();
+  private final InvariantMonitor monitor;
+  private final Map<Long, PendingRead> pendingReads = new HashMap<>();
   private ExpectedDisk disk = new ExpectedDisk();
   private ServerIncarnation incarnation;
   private Membership membership;
   private @Nullable Replica replica;
   private LongSupplier monotonic = () -> 0;
-  private RaftCore.@Nullable Status before;
-  private Optional<SnapshotMetadata> loading = Optional.empty();
-  private Optional<Effect> answering = Optional.empty();
-  private Optional<ClientResponse> answer = Optional.empty();
+  private RaftCore.@Nullable Status statusBeforeEvent;
+  private Optional<SnapshotMetadata> loadingSnapshot = Optional.empty();
+  private Optional<Effect> currentEffect = Optional.empty();
+  private Optional<ClientResponse> lastResponse = Optional.empty();
   private DiskSpace space = DiskSpace.ENOUGH;
 
   /** Whether its files were changed while it was down. */
@@ -59,26 +59,26 @@ final class MonitoredServer implements ObservedServer, ReplicaListener {
   /** Whether its files were ever changed. */
   private boolean everChanged;
 
-  private boolean onFilesChanged;
-  private boolean refuses;
+  private boolean startedWithDamage;
+  private boolean hasRejected;
 
   /** Number of client requests without a response. */
-  private int open;
+  private int openRequests;
 
-  MonitoredServer(NodeId id, Membership initial, InvariantMonitor witness) {
+  MonitoredServer(NodeId id, Membership initial, InvariantMonitor monitor) {
     this.id = id;
     this.initial = initial;
-    this.witness = witness;
+    this.monitor = monitor;
     this.incarnation = new ServerIncarnation(id, 0);
     this.membership = initial;
   }
 
-  private SafetyChecker oracle() {
-    return witness.oracle();
+  private SafetyChecker safety() {
+    return monitor.safety();
   }
 
-  private LivenessChecker watch() {
-    return witness.watch();
+  private LivenessChecker liveness() {
+    return monitor.liveness();
   }
 
   @Override
@@ -99,12 +99,12 @@ final class MonitoredServer implements ObservedServer, ReplicaListener {
   }
 
   @Override
-  public RaftCore.Status believes() {
+  public RaftCore.Status raftStatus() {
     return replica().status();
   }
 
   @Override
-  public long monotonic() {
+  public long monotonicNanos() {
     return monotonic.getAsLong();
   }
 
@@ -114,7 +114,7 @@ final class MonitoredServer implements ObservedServer, ReplicaListener {
   }
 
   @Override
-  public Membership initial() {
+  public Membership initialMembership() {
     return initial;
   }
 
@@ -130,83 +130,87 @@ final class MonitoredServer implements ObservedServer, ReplicaListener {
   }
 
   @Override
-  public boolean isHarmed() {
-    return onFilesChanged;
+  public boolean hasLostEntries() {
+    return startedWithDamage;
   }
 
   /** Called when the server starts with this state on its disk. */
-  void onStart(long drawn, RecoveredState found, Replica begun, LongSupplier clock) {
-    replica = begun;
+  void onStart(
+      long incarnationNumber,
+      RecoveredState recovered,
+      Replica startedReplica,
+      LongSupplier clock) {
+    replica = startedReplica;
     monotonic = clock;
-    before = null;
-    loading = Optional.empty();
-    answering = Optional.empty();
-    asked.clear();
-    open = 0;
+    statusBeforeEvent = null;
+    loadingSnapshot = Optional.empty();
+    currentEffect = Optional.empty();
+    pendingReads.clear();
+    openRequests = 0;
     space = DiskSpace.ENOUGH;
-    membership = begun.status().membership();
-    onFilesChanged = changedWhileDown || found.damagedIn() != 0;
+    membership = startedReplica.status().membership();
+    startedWithDamage = changedWhileDown || recovered.damagedIn() != 0;
     changedWhileDown = false;
-    witness.check(() -> {
-      oracle().electorates().assertAllDurable();
-      if (drawn != incarnation.number()) {
-        incarnation = new ServerIncarnation(id, drawn);
+    monitor.check(() -> {
+      safety().membershipChecker().assertAllDurable();
+      if (incarnationNumber != incarnation.number()) {
+        incarnation = new ServerIncarnation(id, incarnationNumber);
         disk = new ExpectedDisk();
       }
-      disk.found(found, onFilesChanged);
-      PropertyViolationError.unless(
-          everChanged || found.damagedIn() == 0,
+      disk.onRecovered(recovered, startedWithDamage);
+      PropertyViolationError.throwUnless(
+          everChanged || recovered.damagedIn() == 0,
           "Only files that a fault changed are damaged",
           id,
-          drawn);
-      oracle().onStart(this, found);
-      watch().onStart(this);
+          incarnationNumber);
+      safety().onStart(this, recovered);
+      liveness().onStart(this);
     });
   }
 
   /** Called when the disk reports all writes up to this number as durable. */
-  void onForced(long write) {
-    disk.fsynced(write);
+  void onFsynced(long write) {
+    disk.onFsynced(write);
   }
 
   /** Runs a tick; if it is very late, reports that the server was paused. */
-  void onTick(long nanos, Runnable tick) {
-    if (nanos < LATE_NANOS) {
+  void onTick(long lateNanos, Runnable tick) {
+    if (lateNanos < LATE_NANOS) {
       tick.run();
       return;
     }
-    RaftCore.Status asleep = believes();
-    witness.check(() -> watch().onWaking(this));
+    RaftCore.Status statusWhilePaused = raftStatus();
+    monitor.check(() -> liveness().beforeResume(this));
     tick.run();
-    witness.check(() -> watch().onWoken(this, asleep));
+    monitor.check(() -> liveness().afterResume(this, statusWhilePaused));
   }
 
   void onSend(NodeId to, Message message) {
-    witness.check(() -> {
-      oracle().onMessage(this, to, message);
-      watch().leaderChecker().onSent(this, message);
+    monitor.check(() -> {
+      safety().onMessage(this, to, message);
+      liveness().leaderChecker().onSent(this, message);
       if (message instanceof Message.ReadIndexReply reply && reply.granted()) {
-        watch().leaderChecker().onReadIndexGiven(this, to, reply.id());
+        liveness().leaderChecker().onReadIndexGiven(this, to, reply.id());
       }
     });
   }
 
   /** Called when a client sends a request. */
   void onRequest() {
-    open++;
-    answering = Optional.empty();
+    openRequests++;
+    currentEffect = Optional.empty();
   }
 
   /** Called when the server responds to a client. */
   void onResponse(ClientRequest request, ClientResponse response) {
-    open--;
-    answer = Optional.of(response);
-    witness.check(() -> {
-      if (answering.isEmpty() && response instanceof ClientResponse.Rejected) {
-        watch().onTurnedAway(open);
+    openRequests--;
+    lastResponse = Optional.of(response);
+    monitor.check(() -> {
+      if (currentEffect.isEmpty() && response instanceof ClientResponse.Rejected) {
+        liveness().onOverloadRejection(openRequests);
       }
-      PropertyViolationError.unless(
-          !(answering.orElse(null) instanceof Effect.Abandon)
+      PropertyViolationError.throwUnless(
+          !(currentEffect.orElse(null) instanceof Effect.Abandon)
               || !(request instanceof ClientRequest.Propose)
               || response instanceof ClientResponse.Indeterminate,
           "An abandoned request has an unknown outcome",
@@ -217,15 +221,18 @@ final class MonitoredServer implements ObservedServer, ReplicaListener {
 
   @Override
   public void beforeEvent(Event event) {
-    witness.check(() -> {
-      before = believes();
-      refuses = false;
+    monitor.check(() -> {
+      statusBeforeEvent = raftStatus();
+      hasRejected = false;
       switch (event) {
         case Event.ReadRequested read ->
-            asked.put(read.request(), new Asked(monotonic(), oracle().ledger().acknowledged()));
-        case Event.TransferRequested transfer -> watch().leaderChecker().onTransferAsked(this);
-        case Event.SnapshotTaken taken -> disk.keeps(taken.mark());
-        case Event.SnapshotReceived received -> disk.keeps(received.mark());
+            pendingReads.put(
+                read.request(),
+                new PendingRead(monotonicNanos(), safety().commitChecker().acknowledgedIndex()));
+        case Event.TransferRequested transfer ->
+            liveness().leaderChecker().onTransferRequested(this);
+        case Event.SnapshotTaken taken -> disk.onSnapshotDurable(taken.mark());
+        case Event.SnapshotReceived received -> disk.onSnapshotDurable(received.mark());
         case Event.SpaceChanged changed -> space = changed.space();
         case Event.Tick other -> {}
         case Event.Received other -> {}
@@ -236,30 +243,34 @@ final class MonitoredServer implements ObservedServer, ReplicaListener {
         case Event.ChunkStored other -> {}
         case Event.MembershipProposed other -> {}
       }
-      watch().beforeStep(this, event);
+      liveness().beforeStep(this, event);
     });
   }
 
   @Override
   public void afterEvent(Event event) {
-    witness.check(() -> {
-      RaftCore.Status after = believes();
-      RaftCore.Status then = before == null ? after : before;
-      oracle().onStep(after, disk);
-      if (loading.isEmpty() && !replica().isBehind()) {
-        oracle().onPerformed(after, replica().appliedIndex());
+    monitor.check(() -> {
+      RaftCore.Status after = raftStatus();
+      RaftCore.Status previous = statusBeforeEvent == null ? after : statusBeforeEvent;
+      safety().onStep(after, disk);
+      if (loadingSnapshot.isEmpty() && !replica().isBehind()) {
+        safety().afterEffects(after, replica().appliedIndex());
       }
-      if (refuses && event instanceof Event.Proposed && leads(then) && leads(after)) {
-        watch().leaderChecker().onNotTaken(this);
+      if (hasRejected && event instanceof Event.Proposed && leads(previous) && leads(after)) {
+        liveness().leaderChecker().onCommandRejected(this);
       }
-      boolean takenUp =
-          event instanceof Event.Proposed && after.log().lastIndex() > then.log().lastIndex();
-      PropertyViolationError.unless(
-          !takenUp || space == DiskSpace.ENOUGH, "A full disk accepts no entries", space, after);
-      if (refuses && (event instanceof Event.Proposed || event instanceof Event.ReadRequested)) {
-        watch().onRefused(then, open);
+      boolean wasAppended =
+          event instanceof Event.Proposed && after.log().lastIndex() > previous.log().lastIndex();
+      PropertyViolationError.throwUnless(
+          !wasAppended || space == DiskSpace.ENOUGH,
+          "A full disk accepts no entries",
+          space,
+          after);
+      if (hasRejected
+          && (event instanceof Event.Proposed || event instanceof Event.ReadRequested)) {
+        liveness().onImmediateRejection(previous, openRequests);
       }
-      watch().onStep(this, then, event, after);
+      liveness().onStep(this, previous, event, after);
     });
   }
 
@@ -269,43 +280,46 @@ final class MonitoredServer implements ObservedServer, ReplicaListener {
 
   @Override
   public void beforeEffect(Effect effect) {
-    answering = Optional.of(effect);
-    answer = Optional.empty();
-    witness.check(() -> look(effect));
+    currentEffect = Optional.of(effect);
+    lastResponse = Optional.empty();
+    monitor.check(() -> checkEffect(effect));
   }
 
-  private void look(Effect effect) {
+  private void checkEffect(Effect effect) {
     switch (effect) {
-      case Effect.Send send -> watch().onSaid(this, send.message());
+      case Effect.Send send -> liveness().onMessageProduced(this, send.message());
       case Effect.Write write -> {
-        oracle().onWrite(believes(), write);
+        safety().onWrite(raftStatus(), write);
         disk.submit(write);
       }
       case Effect.Compact compact -> {
-        oracle().onCompact(id, compact.upTo());
+        safety().onCompact(id, compact.upTo());
         disk.submit(compact);
       }
       case Effect.ResetLog reset -> {
-        oracle().onReset(id, reset.at());
+        safety().onReset(id, reset.at());
         disk.submit(reset);
       }
-      case Effect.TakeSnapshot(SnapshotMetadata mark) ->
-          oracle().ledger().onSnapshot(id, mark, replica().digest());
-      case Effect.LoadSnapshot(SnapshotMetadata mark) -> loading = Optional.of(mark);
+      case Effect.TakeSnapshot(SnapshotMetadata snapshot) ->
+          safety().commitChecker().onSnapshot(id, snapshot, replica().digest());
+      case Effect.LoadSnapshot(SnapshotMetadata snapshot) ->
+          loadingSnapshot = Optional.of(snapshot);
       case Effect.ServeRead read -> {
-        Asked question = asked.remove(read.request());
-        if (question != null) {
-          watch().leaderChecker().onServed(this, question.at());
-          oracle().ledger().onRead(id, question.floor(), read.atIndex(), read.atIndex());
+        PendingRead pendingRead = pendingReads.remove(read.request());
+        if (pendingRead != null) {
+          liveness().leaderChecker().onReadServed(this, pendingRead.startNanos());
+          safety()
+              .commitChecker()
+              .onRead(id, pendingRead.minIndex(), read.atIndex(), read.atIndex());
         }
       }
       case Effect.MembershipChanged changed -> membership = changed.membership();
       case Effect.Transition transition -> {
         if (transition.role() == Role.LEADER) {
-          oracle().onLeader(incarnation, transition.term());
+          safety().onLeader(incarnation, transition.term());
         }
       }
-      case Effect.Reject reject -> refuses = space == DiskSpace.ENOUGH;
+      case Effect.Reject reject -> hasRejected = space == DiskSpace.ENOUGH;
       case Effect.Apply apply -> {}
       case Effect.SendChunk chunk -> {}
       case Effect.StoreChunk chunk -> {}
@@ -318,17 +332,19 @@ final class MonitoredServer implements ObservedServer, ReplicaListener {
 
   @Override
   public void committed(Entry entry) {
-    witness.check(() -> oracle().onCommit(believes(), entry));
+    monitor.check(() -> safety().onCommit(raftStatus(), entry));
   }
 
   @Override
   public void applied(Entry entry, Optional<Reply> reply) {
-    witness.check(() -> {
-      reply.ifPresent(said -> oracle().ledger().onReply(id, entry, said, () -> replica().digest()));
-      if (answering.orElse(null) instanceof Effect.Apply(Entry asked, OptionalLong request)
-          && asked.equals(entry)
+    monitor.check(() -> {
+      reply.ifPresent(
+          result -> safety().commitChecker().onReply(id, entry, result, () -> replica().digest()));
+      if (currentEffect.orElse(null)
+              instanceof Effect.Apply(Entry appliedEntry, OptionalLong request)
+          && appliedEntry.equals(entry)
           && request.isPresent()) {
-        oracle().ledger().onAcknowledged(entry.index());
+        safety().commitChecker().onAcknowledged(entry.index());
         assertAnswered(reply);
       }
     });
@@ -336,17 +352,18 @@ final class MonitoredServer implements ObservedServer, ReplicaListener {
 
   /** Checks that the client receives the reply of the state machine. */
   private void assertAnswered(Optional<Reply> reply) {
-    if (answer.orElse(null) instanceof ClientResponse.Answered(long ignored, Reply given)) {
-      PropertyViolationError.unless(
+    if (lastResponse.orElse(null) instanceof ClientResponse.Answered(long ignored, Reply given)) {
+      PropertyViolationError.throwUnless(
           reply.equals(Optional.of(given)), "Answers", given, "instead of", reply);
     }
   }
 
   @Override
   public void snapshotInstalled(EntryId last) {
-    Optional<SnapshotMetadata> mark = loading;
-    loading = Optional.empty();
-    witness.check(() ->
-        mark.ifPresent(known -> oracle().ledger().onInstalled(id, known, replica().digest())));
+    Optional<SnapshotMetadata> snapshot = loadingSnapshot;
+    loadingSnapshot = Optional.empty();
+    monitor.check(() ->
+        snapshot.ifPresent(
+            known -> safety().commitChecker().onInstalled(id, known, replica().digest())));
   }
 }

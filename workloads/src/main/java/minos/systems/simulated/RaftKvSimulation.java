@@ -26,10 +26,10 @@ import minos.systems.kv.RaftKvMembers;
 /** Runs the reference store in the simulation, with its real protocol, log and client code. */
 public final class RaftKvSimulation implements SimSystem<SimulatedKvServer> {
   /** The time limit of a client's call, in the simulation and in containers. */
-  public static final Duration CALL_LIMIT = Duration.ofSeconds(1);
+  public static final Duration CALL_TIMEOUT = Duration.ofSeconds(1);
 
   /** The assumed maximum length of a pause, which is longer than any pause that a fault causes. */
-  private static final long PAUSE_MAX = Duration.ofSeconds(20).toNanos();
+  private static final long MAX_PAUSE_NANOS = Duration.ofSeconds(20).toNanos();
 
   /**
    * The clock drift that leases tolerate: one clock may run almost twice as fast as another, which
@@ -42,10 +42,12 @@ public final class RaftKvSimulation implements SimSystem<SimulatedKvServer> {
   private final Optional<DeviationCounter> deviations;
   private final String rulesText;
   private final SimulatedKvSettings tuning;
-  private final Optional<InvariantMonitor> witness;
+  private final Optional<InvariantMonitor> monitor;
   private final boolean readsAnywhere;
 
   /**
+   * Creates the simulation of one run.
+   *
    * @param readsAnywhere whether any server answers reads, instead of only the leader
    * @param nanos clock of the cluster; present if invariants are to be checked
    */
@@ -62,8 +64,8 @@ public final class RaftKvSimulation implements SimSystem<SimulatedKvServer> {
     this.rules = deviations.map(DeviationCounter::rules).orElse(rules);
     this.rulesText = rules instanceof Flaw flaw ? flaw.toString() : "of the paper";
     this.tuning = tuning;
-    TimingAssumptions timing = new TimingAssumptions(LEASE_DRIFT, tuning.leases(), PAUSE_MAX);
-    this.witness = nanos.map(time -> new InvariantMonitor(servers, timing, time));
+    TimingAssumptions timing = new TimingAssumptions(LEASE_DRIFT, tuning.leases(), MAX_PAUSE_NANOS);
+    this.monitor = nanos.map(time -> new InvariantMonitor(servers, timing, time));
   }
 
   @Override
@@ -73,21 +75,21 @@ public final class RaftKvSimulation implements SimSystem<SimulatedKvServer> {
 
   @Override
   public void onFilesChanged(String node) {
-    watched(node).ifPresent(MonitoredServer::onFilesChanged);
+    monitoredServer(node).ifPresent(MonitoredServer::onFilesChanged);
   }
 
   @Override
   public SimulatedKvServer boot(SimProgramEnvironment host) throws IOException {
-    return new SimulatedKvServer(host, servers, rules, tuning, watched(host.name()));
+    return new SimulatedKvServer(host, servers, rules, tuning, monitoredServer(host.name()));
   }
 
-  private Optional<MonitoredServer> watched(String node) {
-    return witness.map(seeing -> seeing.server(node));
+  private Optional<MonitoredServer> monitoredServer(String node) {
+    return monitor.map(it -> it.server(node));
   }
 
   @Override
   public Optional<Sighting> sighting() {
-    return witness.flatMap(InvariantMonitor::sighting);
+    return monitor.flatMap(InvariantMonitor::firstViolation);
   }
 
   @Override
@@ -98,12 +100,12 @@ public final class RaftKvSimulation implements SimSystem<SimulatedKvServer> {
   @Override
   public SimClient connect(SimProgramEnvironment host) {
     return new SimulatedKvClient(
-        host, servers, CALL_LIMIT, tuning.patience(), readsAnywhere, rules);
+        host, servers, CALL_TIMEOUT, tuning.patience(), readsAnywhere, rules);
   }
 
   @Override
   public OptionalLong leads(SimulatedKvServer program) {
-    return program.leads();
+    return program.leaderTerm();
   }
 
   @Override
@@ -113,11 +115,11 @@ public final class RaftKvSimulation implements SimSystem<SimulatedKvServer> {
 
   @Override
   public Optional<String> unrest(List<SimulatedKvServer> programs) {
-    return ConvergenceCheck.obstacle(programs);
+    return ConvergenceCheck.whyNotConverged(programs);
   }
 
   @Override
   public Map<String, String> description() {
-    return new TreeMap<>(Map.of("rules", rulesText, "call limit", CALL_LIMIT.toString()));
+    return new TreeMap<>(Map.of("rules", rulesText, "call limit", CALL_TIMEOUT.toString()));
   }
 }

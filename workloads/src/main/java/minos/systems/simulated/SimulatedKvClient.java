@@ -25,20 +25,22 @@ final class SimulatedKvClient implements SimClient {
   private final ClientCore core;
   private final boolean readsAnywhere;
   private final SimAlarm alarm;
-  private final Map<Long, Open> open = new HashMap<>();
+  private final Map<Long, Open> pendingCalls = new HashMap<>();
   private long lastCall;
   private Optional<String> answeredBy = Optional.empty();
 
   /**
-   * @param limit time limit of a call
-   * @param patience how long to wait for a server before trying the next
+   * Creates a client that tries the servers in a random order.
+   *
+   * @param callTimeout time limit of a call
+   * @param serverTimeout how long to wait for a server before trying the next
    * @param readsAnywhere whether any server answers reads, instead of only the leader
    */
   SimulatedKvClient(
       SimProgramEnvironment host,
       List<NodeId> servers,
-      Duration limit,
-      Duration patience,
+      Duration callTimeout,
+      Duration serverTimeout,
       boolean readsAnywhere,
       RaftRules rules) {
     this.host = host;
@@ -46,7 +48,8 @@ final class SimulatedKvClient implements SimClient {
     List<NodeId> shuffled = new ArrayList<>(servers);
     Collections.shuffle(shuffled, new Random(host.random().nextLong()));
     this.core =
-        new ClientCore(shuffled, limit, patience, rules, host.random().nextLong(), host.nanos());
+        new ClientCore(
+            shuffled, callTimeout, serverTimeout, rules, host.random().nextLong(), host.nanos());
     this.alarm = new SimAlarm(host, core::nextDeadlineNanos, this::onAlarm);
   }
 
@@ -61,7 +64,7 @@ final class SimulatedKvClient implements SimClient {
   private void begin(KvOperationTranslator call, Consumer<Completion> done) {
     answeredBy = Optional.empty();
     long number = ++lastCall;
-    open.put(number, new Open(call, done));
+    pendingCalls.put(number, new Open(call, done));
     step(new ClientCore.Event.Call(number, call.call(readsAnywhere)));
   }
 
@@ -85,8 +88,8 @@ final class SimulatedKvClient implements SimClient {
   }
 
   private void onAlarm() {
-    if (open.size() > 1) {
-      answeredBy = Optional.empty(); // It may have answered another operation.
+    if (pendingCalls.size() > 1) {
+      answeredBy = Optional.empty(); // The last response may belong to another operation.
     }
     step();
   }
@@ -109,12 +112,12 @@ final class SimulatedKvClient implements SimClient {
     switch (effect) {
       case ClientCore.Effect.Send send -> host.send(send.to().name(), send.request());
       case ClientCore.Effect.Finish finish -> {
-        Open ended = open.remove(finish.call());
+        Open ended = pendingCalls.remove(finish.call());
         if (ended == null) {
           throw new IllegalStateException(host.name() + " completed twice: " + finish);
         }
-        switch (ended.call.after(finish.outcome(), answeredBy)) {
-          case KvOperationTranslator.Step.More(KvOperationTranslator next) ->
+        switch (ended.call.nextStep(finish.outcome(), answeredBy)) {
+          case KvOperationTranslator.Step.NextRequest(KvOperationTranslator next) ->
               begin(next, ended.done);
           case KvOperationTranslator.Step.End(Completion completion) ->
               ended.done.accept(completion);

@@ -35,7 +35,8 @@ import minos.sim.SimProgramEnvironment;
  * Runs a {@link Replica} of the reference store in the simulation.
  *
  * <p>It replaces the event loop, the disk thread and the sockets of a real server. It ticks exactly
- * when the core needs it. Each fsync covers everything that was written during the last one.
+ * when the core needs a tick. Each fsync covers everything that was written during the previous
+ * fsync.
  */
 public final class SimulatedKvServer implements SimProgram {
   /** The time after which a server tries again to allocate a log segment on a full disk. */
@@ -56,51 +57,54 @@ public final class SimulatedKvServer implements SimProgram {
   private final Replica replica;
   private final EventRecorder observer;
   private final long incarnation;
-  private final int pace;
-  private final Optional<MonitoredServer> watched;
+  private final int expirySpeedup;
+  private final Optional<MonitoredServer> monitored;
 
-  private long staged;
-  private long committed;
+  private long lastStagedWrite;
+  private long lastSubmittedWrite;
   private boolean retryScheduled;
   private boolean busy;
-  private long ticked;
+  private long lastTickNanos;
 
   SimulatedKvServer(
       SimProgramEnvironment host,
       List<NodeId> servers,
       RaftRules rules,
       SimulatedKvSettings tuning,
-      Optional<MonitoredServer> watched)
+      Optional<MonitoredServer> monitored)
       throws IOException {
-    this.watched = watched;
+    this.monitored = monitored;
     this.host = host;
     this.disk = host.diskThread();
     this.rules = rules;
-    this.pace = tuning.pace();
+    this.expirySpeedup = tuning.pace();
     NodeId self = new NodeId(host.name());
 
-    this.incarnation = IdentityFile.of(disk.files(), host.random().nextLong());
+    this.incarnation = IdentityFile.readOrCreate(disk.files(), host.random().nextLong());
     DurableLog.Settings settings =
         new DurableLog.Settings(
             self, host.random().nextLong(), tuning.segmentBytes(), servers.size() > 1, rules);
-    ServerStorage memory = ServerStorage.open(disk.files(), settings, host::log);
-    this.log = memory.log();
-    StateMachine machine = QueuedSnapshotOperations.machineOf(memory.snapshots(), rules);
+    ServerStorage storage = ServerStorage.open(disk.files(), settings, host::log);
+    this.log = storage.log();
+    StateMachine machine = QueuedSnapshotOperations.restoreNewest(storage.snapshots(), rules);
 
-    this.ticked = rules.timeNanos(host.nanos(), host.wallNanos());
-    this.observer = new EventRecorder(self, host::nanos, event -> write(self, event), host::log);
+    this.lastTickNanos = rules.timeNanos(host.nanos(), host.wallNanos());
+    this.observer = new EventRecorder(self, host::nanos, event -> logEvent(self, event), host::log);
     observer.started();
 
     this.snapshots =
         new QueuedSnapshotOperations(
-            memory.snapshots(), rules, step -> disk.queue(step::run), this::send, this::tell);
+            storage.snapshots(), rules, step -> disk.queue(step::run), this::send, this::runStep);
     RaftConfig config = tuning.config(self, servers, incarnation, host.random().nextLong());
     this.replica =
         new Replica(
-            new RaftCore(config, memory.durable(), rules, ticked), machine, new SimulatedIo());
+            new RaftCore(config, storage.durable(), rules, lastTickNanos),
+            machine,
+            new SimulatedIo());
     this.alarm = new SimAlarm(host, () -> host.nanos() + nanosToDeadline(), this::onAlarm);
-    watched.ifPresent(seen -> seen.onStart(incarnation, memory.durable(), replica, host::nanos));
-    settle();
+    monitored.ifPresent(
+        server -> server.onStart(incarnation, storage.durable(), replica, host::nanos));
+    finishStep();
     if (tuning.slowToApply()) {
       host.after(host.random().nextLong(APPLY_PAUSE_NANOS), this::toggleBusy);
     }
@@ -110,12 +114,12 @@ public final class SimulatedKvServer implements SimProgram {
   private void toggleBusy() {
     busy = !busy;
     if (!busy) {
-      tell(Replica::catchUp);
+      runStep(Replica::catchUp);
     }
     host.after(host.random().nextLong(APPLY_PAUSE_NANOS), this::toggleBusy);
   }
 
-  private void write(NodeId self, NodeEvent event) {
+  private void logEvent(NodeId self, NodeEvent event) {
     long millis = TimeUnit.NANOSECONDS.toMillis(host.wallNanos());
     long nanos = host.nanos();
     host.write(EVENTS, () -> event.toJson(millis, nanos, self));
@@ -133,29 +137,29 @@ public final class SimulatedKvServer implements SimProgram {
     return replica.digest();
   }
 
-  OptionalLong leads() {
+  OptionalLong leaderTerm() {
     RaftCore.Status status = replica.status();
     return status.role() == Role.LEADER ? OptionalLong.of(status.term()) : OptionalLong.empty();
   }
 
   @Override
   public void receive(String from, Object message) {
-    passTime();
+    tickIfNeeded();
     switch (message) {
       case PeerMessage(long sender, Message peer) ->
           replica.received(new NodeId(from), sender, peer);
       case ClientRequest request -> {
-        watched.ifPresent(MonitoredServer::onRequest);
+        monitored.ifPresent(MonitoredServer::onRequest);
         replica.request(
             request,
             response -> {
-              watched.ifPresent(seen -> seen.onResponse(request, response));
+              monitored.ifPresent(server -> server.onResponse(request, response));
               host.send(from, response);
             });
       }
       default -> throw new IllegalArgumentException(from + " sent " + message);
     }
-    settle();
+    finishStep();
   }
 
   /** The time as a real server's event loop sees it. */
@@ -164,13 +168,14 @@ public final class SimulatedKvServer implements SimProgram {
   }
 
   /** Ticks if time has passed, since the core only knows the time of its last tick. */
-  private void passTime() {
+  private void tickIfNeeded() {
     long now = nanos();
-    if (now > ticked) {
-      ticked = now;
+    if (now > lastTickNanos) {
+      lastTickNanos = now;
 
-      watched.ifPresentOrElse(
-          seen -> seen.onTick(alarm.lateNanos(), () -> replica.tick(now)), () -> replica.tick(now));
+      monitored.ifPresentOrElse(
+          server -> server.onTick(alarm.lateNanos(), () -> replica.tick(now)),
+          () -> replica.tick(now));
     }
   }
 
@@ -180,51 +185,51 @@ public final class SimulatedKvServer implements SimProgram {
 
   private void onAlarm() {
     if (nanosToDeadline() <= 0) {
-      passTime();
+      tickIfNeeded();
     }
-    settle();
+    finishStep();
   }
 
   /** Ends each step: starts an fsync and sets the alarm if needed. */
-  private void settle() {
-    if (!disk.isCommitting() && staged > committed) {
-      committed = staged;
+  private void finishStep() {
+    if (!disk.isCommitting() && lastStagedWrite > lastSubmittedWrite) {
+      lastSubmittedWrite = lastStagedWrite;
       disk.commit(log::commit, this::onDurable);
     }
     alarm.update();
   }
 
   private void onDurable() {
-    passTime();
+    tickIfNeeded();
     disk.run(this::allocateSegment);
-    watched.ifPresent(seen -> seen.onForced(committed));
-    replica.persisted(committed);
-    settle();
+    monitored.ifPresent(server -> server.onFsynced(lastSubmittedWrite));
+    replica.persisted(lastSubmittedWrite);
+    finishStep();
   }
 
   /** Allocates the next segment, as the disk thread of a real server does. */
   private void allocateSegment() throws IOException {
-    if (log.prepare(() -> {}).isPresent() && !retryScheduled) {
+    if (log.preallocate(() -> {}).isPresent() && !retryScheduled) {
       retryScheduled = true;
       host.after(
           RETRY_NANOS,
           () -> {
             retryScheduled = false;
-            tell(any -> disk.run(this::allocateSegment));
+            runStep(any -> disk.run(this::allocateSegment));
           });
     }
     replica.diskSpaceChanged(log.space());
   }
 
   /** One step of the replica. */
-  private void tell(Consumer<Replica> input) {
-    passTime();
+  private void runStep(Consumer<Replica> input) {
+    tickIfNeeded();
     input.accept(replica);
-    settle();
+    finishStep();
   }
 
   private void send(NodeId to, Message message) {
-    watched.ifPresent(seen -> seen.onSend(to, message));
+    monitored.ifPresent(server -> server.onSend(to, message));
     host.send(to.name(), new PeerMessage(incarnation, message));
   }
 
@@ -238,7 +243,7 @@ public final class SimulatedKvServer implements SimProgram {
     public void persist(Effect.Write write) {
       observer.persisting(write);
       log.stage(write);
-      staged = write.number();
+      lastStagedWrite = write.number();
     }
 
     @Override
@@ -262,23 +267,23 @@ public final class SimulatedKvServer implements SimProgram {
     }
 
     @Override
-    public int pace() {
-      return pace;
+    public int sessionClockSpeed() {
+      return expirySpeedup;
     }
 
     @Override
     public ReplicaListener listener() {
-      return watched.isPresent() ? watched.get() : observer;
+      return monitored.isPresent() ? monitored.get() : observer;
     }
 
     @Override
     public void membershipChanged(Membership membership) {
-      observer.reconfigured(membership);
+      observer.membershipChanged(membership);
     }
 
     @Override
     public void roleChanged(Effect.Transition change) {
-      observer.changed(change);
+      observer.roleChanged(change);
     }
   }
 }

@@ -18,7 +18,7 @@ import minos.sim.SimSettings;
  * @param leases whether leaders serve reads by lease
  * @param segmentBytes size of a log file
  * @param batchBytes limit for the entries in one append request
- * @param pace how many times faster than the clocks the time for session expiry passes
+ * @param pace the factor by which session expiry is sped up
  * @param slowToApply whether state machines are busy from time to time
  * @param patience how long a client waits for a server before it tries the next
  */
@@ -33,20 +33,17 @@ public record SimulatedKvSettings(
   private static final int WINDOW_MIN = 512;
 
   /**
-   * A value of {@code pace} at which sessions expire after less than half a second, so that some
-   * retries come too late.
+   * A speed-up at which sessions expire after less than half a second, so that some retries come
+   * too late.
    */
-  private static final int HURRIED = 150;
+  private static final int FAST_EXPIRY = 150;
 
-  private static final long ORDERLY_NANOS = Duration.ofMillis(4).toNanos();
+  private static final long LOW_LATENCY_NANOS = Duration.ofMillis(4).toNanos();
 
-  private static final Duration IMPATIENT = Duration.ofMillis(200);
+  private static final Duration SHORT_SERVER_TIMEOUT = Duration.ofMillis(200);
 
-  /**
-   * A value of {@code patience} that is long enough for a leader without a majority to step down
-   * and answer.
-   */
-  private static final Duration PATIENT = Duration.ofMillis(800);
+  /** A timeout that is long enough for a leader without a majority to step down and answer. */
+  private static final Duration LONG_SERVER_TIMEOUT = Duration.ofMillis(800);
 
   /**
    * The default settings: small files, so that a run has many log segments, snapshots and snapshot
@@ -60,29 +57,31 @@ public record SimulatedKvSettings(
           new CompactionSettings(16 << 10, 4 << 10, 1 << 10),
           1,
           false,
-          IMPATIENT);
+          SHORT_SERVER_TIMEOUT);
 
   /**
    * Draws random settings from a seed.
    *
-   * @param world if it reorders many messages, appends carry more than one entry: otherwise a
-   *     lagging server never catches up
+   * @param world the simulation's settings. If they reorder many messages, appends carry more than
+   *     one entry: otherwise a lagging server never catches up
    */
   public static SimulatedKvSettings random(long seed, SimSettings world) {
     Seed draw = new Seed(seed).child("tuning");
-    boolean orderly =
-        world.bias() == ExtraDelayRule.NONE && world.network().maxNanos() <= ORDERLY_NANOS;
+    boolean rarelyReorders =
+        world.extraDelay() == ExtraDelayRule.NONE
+            && world.network().maxNanos() <= LOW_LATENCY_NANOS;
     return new SimulatedKvSettings(
         draw.child("leases").flip(),
         draw.child("segment").pick(List.of(4 << 10, 16 << 10, 64 << 10)),
-        draw.child("batch").pick(List.of(orderly ? 1 : 1 << 12, 1 << 12, 1 << 20)),
+        draw.child("batch").pick(List.of(rarelyReorders ? 1 : 1 << 12, 1 << 12, 1 << 20)),
         new CompactionSettings(
             draw.child("compact").pick(List.of(2 << 10, 16 << 10, 16 << 10)),
             draw.child("keep").pick(List.of(0, 256, 4 << 10)),
             draw.child("chunk").pick(List.of(512, 1 << 10, 4 << 10))),
-        draw.child("pace").pick(List.of(1, 1, HURRIED)),
+        draw.child("pace").pick(List.of(1, 1, FAST_EXPIRY)),
         draw.child("apply").below(4) == 0,
-        draw.child("patience").pick(List.of(IMPATIENT, IMPATIENT, PATIENT)));
+        draw.child("patience")
+            .pick(List.of(SHORT_SERVER_TIMEOUT, SHORT_SERVER_TIMEOUT, LONG_SERVER_TIMEOUT)));
   }
 
   /** A copy with very small files, so that file faults and crash points take effect often. */
@@ -108,7 +107,7 @@ public record SimulatedKvSettings(
         self,
         incarnation,
         Membership.of(servers),
-        RaftTimeouts.USUAL,
+        RaftTimeouts.DEFAULT,
         new RaftConfig.Batching(
             batchBytes, Math.clamp(4L * batchBytes, WINDOW_MIN, 1 << 20), false),
         seed,

@@ -10,40 +10,41 @@ import minos.workload.TransactionGenerator;
  * Turns the steps of transactions into operations: appends into sends, and reads into polls. From
  * time to time a client chooses other logs instead.
  *
- * @param steps transactions, whose first step decides between a send and a poll
- * @param commits whether all appends of a transaction are sent, and then committed or aborted
+ * @param transactions transactions, whose first step decides between a send and a poll
+ * @param isTransactional whether all appends of a transaction are sent, and then committed or
+ *     aborted
  */
-record LogOperationGenerator(Seed seed, TransactionGenerator steps, boolean commits)
+record LogOperationGenerator(Seed seed, TransactionGenerator transactions, boolean isTransactional)
     implements Generator {
   private static final String APPEND = "append";
   private static final int POLLS_PER_ASSIGN = 8;
   private static final int ABORTS_ONE_IN = 5;
   private static final int STEPS_MAX = 6;
 
-  static Generator of(Workload.Options options, boolean commits) {
+  static Generator of(Workload.Options options, boolean isTransactional) {
     return new LogOperationGenerator(
         new Seed(options.seed()),
-        TransactionGenerator.of(options, APPEND, commits ? STEPS_MAX : 1),
-        commits);
+        TransactionGenerator.of(options, APPEND, isTransactional ? STEPS_MAX : 1),
+        isTransactional);
   }
 
   @Override
   public Next next(Context context) {
-    if (!(steps.next(context)
+    if (!(transactions.next(context)
             instanceof Next.Invoke(Invocation transaction, TransactionGenerator rest)
-        && transaction.value() instanceof List<?> all
-        && all.getFirst() instanceof List<?> step)) {
+        && transaction.value() instanceof List<?> allSteps
+        && allSteps.getFirst() instanceof List<?> step)) {
       throw new IllegalStateException(
           "the transaction generator ended, or made a transaction without steps");
     }
     return new Next.Invoke(
-        commits && step.getFirst().equals(APPEND) ? transaction(all) : operation(step),
-        new LogOperationGenerator(seed.next(), rest, commits));
+        isTransactional && step.getFirst().equals(APPEND) ? transaction(allSteps) : operation(step),
+        new LogOperationGenerator(seed.next(), rest, isTransactional));
   }
 
-  private Invocation transaction(List<?> all) {
+  private Invocation transaction(List<?> allSteps) {
     List<?> sends =
-        all.stream()
+        allSteps.stream()
             .map(step -> (List<?>) step)
             .filter(step -> step.getFirst().equals(APPEND))
             .map(step -> List.of(step.get(1), step.get(2)))
@@ -60,7 +61,7 @@ record LogOperationGenerator(Seed seed, TransactionGenerator steps, boolean comm
       return new Invocation("poll", null, null);
     }
     List<Long> logs =
-        steps.keys().stream()
+        transactions.keys().stream()
             .filter(log -> step.get(1).equals(log) || seed.child("log " + log).flip())
             .toList();
     return new Invocation("assign", null, logs);

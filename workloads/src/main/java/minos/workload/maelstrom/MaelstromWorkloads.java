@@ -1,7 +1,7 @@
 package minos.workload.maelstrom;
 
 import static minos.workload.DeclaredWorkload.aggregate;
-import static minos.workload.DeclaredWorkload.drawn;
+import static minos.workload.DeclaredWorkload.randomOperations;
 
 import java.time.Duration;
 import java.util.Collections;
@@ -18,13 +18,13 @@ import minos.workload.TransactionGenerator;
 /** The workloads that only programs for Maelstrom have. */
 public final class MaelstromWorkloads {
   /** The time for the nodes to exchange their values before the final reads, as in Maelstrom. */
-  private static final Duration PAUSE = Duration.ofSeconds(10);
+  private static final Duration CONVERGENCE_PAUSE = Duration.ofSeconds(10);
 
   /**
    * Up to this number of operations, half of them are reads. Later fewer are, since each returns
    * all values.
    */
-  private static final double FREQUENT_READS = 5000;
+  private static final double FREQUENT_READ_OPERATIONS = 5000;
 
   private static final Invocation READ = new Invocation("read", null, null);
 
@@ -35,7 +35,7 @@ public final class MaelstromWorkloads {
       new DeclaredWorkload(
           "echo",
           "payloads that a node must return unchanged (Maelstrom)",
-          drawn((number, seed) -> echo("Please echo " + seed.below(PAYLOADS))),
+          randomOperations((number, seed) -> echo("Please echo " + seed.below(PAYLOADS))),
           onceByEachClient(echo("Please echo the end")),
           aggregate("echo"));
 
@@ -64,21 +64,21 @@ public final class MaelstromWorkloads {
           "g-set",
           "set elements added at one node must reach all nodes (Maelstrom)",
           "broadcast",
-          drawn(gossip("add")));
+          randomOperations(gossip("add")));
 
   public static final Workload G_COUNTER =
       converging(
           "g-counter",
           "an eventually consistent counter that only grows (Maelstrom)",
           "eventual-counter",
-          drawn(additions(0, 5)));
+          randomOperations(additions(0, 5)));
 
   public static final Workload PN_COUNTER =
       converging(
           "pn-counter",
           "an eventually consistent counter that grows and shrinks (Maelstrom)",
           "eventual-counter",
-          drawn(additions(-5, 5)));
+          randomOperations(additions(-5, 5)));
 
   /** In the end, clients read all logs from their beginning. */
   public static final Workload KAFKA =
@@ -90,15 +90,15 @@ public final class MaelstromWorkloads {
 
   private MaelstromWorkloads() {}
 
-  private static Workload logs(String name, String summary, boolean commits) {
+  private static Workload logs(String name, String summary, boolean isTransactional) {
     return new DeclaredWorkload(
             name,
             summary,
-            options -> LogOperationGenerator.of(options, commits),
+            options -> LogOperationGenerator.of(options, isTransactional),
             onceByEachClient(new Invocation("poll-all", null, null)),
             aggregate("kafka"))
-        .withSettings(Map.of(TransactionGenerator.WRITES, TransactionGenerator.WRITES_MEANING))
-        .withPause(PAUSE);
+        .withSettings(Map.of(TransactionGenerator.WRITES_SETTING, TransactionGenerator.WRITES_HELP))
+        .withPause(CONVERGENCE_PAUSE);
   }
 
   /**
@@ -108,7 +108,7 @@ public final class MaelstromWorkloads {
       String name, String summary, String check, Function<Options, Generator> operations) {
     Generator readAll = Generators.once(new Invocation("read-all", null, null));
     return new DeclaredWorkload(name, summary, operations, options -> readAll, aggregate(check))
-        .withPause(PAUSE);
+        .withPause(CONVERGENCE_PAUSE);
   }
 
   /** Creates an operation for each client, to check that every node answers again. */
@@ -123,22 +123,23 @@ public final class MaelstromWorkloads {
   private static Generator broadcasts(Options options) {
     BroadcastTopology unused =
         BroadcastTopology.named(options.settings().text(BroadcastTopology.SETTING));
-    return drawn(gossip("broadcast")).apply(options);
+    return randomOperations(gossip("broadcast")).apply(options);
   }
 
   /** Reads, and operations with this name that each send a new value. */
   private static Generators.Draw gossip(String f) {
     return (number, seed) ->
-        seed.uniform() < 0.5 / Math.max(1, number / FREQUENT_READS)
+        seed.uniform() < 0.5 / Math.max(1, number / FREQUENT_READ_OPERATIONS)
             ? READ
             : new Invocation(f, null, number);
   }
 
-  /** Reads of a counter, and additions of a number from {@code least} up to {@code below}. */
-  private static Generators.Draw additions(int least, int below) {
+  /** Reads of a counter, and additions of a random number from a half-open range. */
+  private static Generators.Draw additions(int min, int maxExclusive) {
     return (number, seed) ->
         seed.child("read").flip()
             ? READ
-            : new Invocation("add", null, (long) least + seed.child("change").below(below - least));
+            : new Invocation(
+                "add", null, (long) min + seed.child("change").below(maxExclusive - min));
   }
 }

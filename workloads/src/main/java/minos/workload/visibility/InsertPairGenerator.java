@@ -5,8 +5,8 @@ import java.util.Map;
 import minos.generate.Generator;
 
 /**
- * Reads each key twice. The inserts follow the first read, since only operations that follow
- * another one begin at the same moment at any rate.
+ * Reads each key twice, and issues two inserts as follow-ups of the first read: only follow-up
+ * operations start simultaneously, whatever the request rate.
  */
 record InsertPairGenerator(long number) implements Generator {
   private static final Map<String, Object> ROWS = Map.of("object", "rows");

@@ -10,18 +10,19 @@ import minos.generate.Seed;
 import minos.run.Workload;
 
 /**
- * Uses a store with revisions and watches, such as etcd, in all ways: transactions with puts,
- * deletes and conditions, reads of ranges at present and earlier revisions, compactions, and four
- * watches at each server. Watch 0 lives long, watch 1 often begins anew in the past, and watch 2 in
- * the future. Watch 3 resumes together with many others, as those of a client that reconnects.
+ * Exercises all operations of a store with revisions and watches, such as etcd: transactions with
+ * puts, deletes and conditions, range reads at the current and earlier revisions, compactions, and
+ * four watches at each server. Watch 0 is long-lived, watch 1 often restarts at a past revision,
+ * and watch 2 at a future revision. Watch 3 resumes together with many other watches, as when a
+ * client reconnects.
  *
- * @param compacts whether the run has compactions. They end the watches that lag, so only without
- *     them does one live through the transfer of a snapshot
+ * @param compacts whether the run has compactions. They cancel lagging watches, so a watch survives
+ *     a snapshot transfer only in runs without them
  */
 record RevisionOperations(int keys, boolean compacts) implements Generators.Draw {
   private static final Map<String, Object> OBJECT = Map.of("object", "revisions");
-  private static final List<Long> PAST = List.of(0L, 0L, 1L, 10L, 100L, 100_000L);
-  private static final List<Long> FUTURE = List.of(-10L, -300L, -3_000L);
+  private static final List<Long> PAST_REVISION_OFFSETS = List.of(0L, 0L, 1L, 10L, 100L, 100_000L);
+  private static final List<Long> FUTURE_REVISION_OFFSETS = List.of(-10L, -300L, -3_000L);
 
   private static final long OTHER_WATCHES = 500;
 
@@ -41,7 +42,7 @@ record RevisionOperations(int keys, boolean compacts) implements Generators.Draw
       return invocation("txn", transaction(number, seed));
     }
     if (kind < 45 && compacts) {
-      return invocation("compact", Map.of("back", seed.pick(PAST.subList(0, 4))));
+      return invocation("compact", Map.of("back", seed.pick(PAST_REVISION_OFFSETS.subList(0, 4))));
     }
     return kind < 70 ? invocation("range", range(seed)) : invocation("watch", watch(seed));
   }
@@ -82,7 +83,7 @@ record RevisionOperations(int keys, boolean compacts) implements Generators.Draw
                         Map.of("from", key, "limit", 2L),
                         Map.of("to", key))));
     if (seed.child("earlier").below(3) == 0) {
-      range.put("back", seed.pick(PAST));
+      range.put("back", seed.pick(PAST_REVISION_OFFSETS));
     }
     return range;
   }
@@ -91,7 +92,7 @@ record RevisionOperations(int keys, boolean compacts) implements Generators.Draw
     int id = seed.child("id").below(4);
     Map<String, Object> watch = new TreeMap<>(Map.of("id", (long) id));
     if (id > 0 && seed.child("anew").below(id == 1 ? 6 : 30) == 0) {
-      watch.put("back", seed.pick(id == 2 ? FUTURE : PAST));
+      watch.put("back", seed.pick(id == 2 ? FUTURE_REVISION_OFFSETS : PAST_REVISION_OFFSETS));
       if (id == 3) {
         watch.put("others", OTHER_WATCHES);
       }

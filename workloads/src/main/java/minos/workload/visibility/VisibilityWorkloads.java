@@ -1,7 +1,7 @@
 package minos.workload.visibility;
 
 import static minos.workload.DeclaredWorkload.aggregate;
-import static minos.workload.DeclaredWorkload.drawn;
+import static minos.workload.DeclaredWorkload.randomOperations;
 
 import java.time.Duration;
 import java.util.Arrays;
@@ -21,13 +21,16 @@ import minos.run.Workload;
 import minos.run.Workload.Options;
 import minos.workload.DeclaredWorkload;
 
-/** The workloads that check whether clients see the changes of others whole and in order. */
+/**
+ * The workloads that check whether clients see the changes of other clients atomically and in
+ * order.
+ */
 public final class VisibilityWorkloads {
   private static final Map<String, Object> ACCOUNTS = Map.of("object", "bank");
-  private static final Invocation BALANCES = new Invocation("read", null, null, ACCOUNTS);
+  private static final Invocation READ_BALANCES = new Invocation("read", null, null, ACCOUNTS);
 
   /** The accounts that pay; few, so that transfers conflict. */
-  private static final int PAYING = 5;
+  private static final int PAYING_ACCOUNTS = 5;
 
   private static final int AMOUNT_MAX = 5;
 
@@ -39,10 +42,10 @@ public final class VisibilityWorkloads {
 
   private static final Map<String, Object> WATCHED = Map.of("object", "watched");
 
-  /** Several clients ask for all changes in the end, since the server of one may lag behind. */
+  /** Several clients request all changes at the end, since one client's server may lag behind. */
   private static final int FINAL_WATCHES = 3;
 
-  /** The time before the final reads, for replicas that lag, as snapshot isolation lets them. */
+  /** The pause before the final reads, since snapshot isolation allows replicas to lag. */
   private static final Duration PAUSE = Duration.ofSeconds(3);
 
   /** Transfers between accounts that begin at 0, and reads of all balances. */
@@ -50,10 +53,10 @@ public final class VisibilityWorkloads {
       new DeclaredWorkload(
               "bank",
               "transfers between accounts keep the total, and none is lost",
-              drawn(
-                  (number, seed) -> seed.child("read").flip() ? BALANCES : transfer(number, seed)),
-              options -> Generators.once(BALANCES),
-              asPromised("transfers"))
+              randomOperations((number, seed) ->
+                  seed.child("read").flip() ? READ_BALANCES : transfer(number, seed)),
+              options -> Generators.once(READ_BALANCES),
+              checkerForPromise("transfers"))
           .withPause(PAUSE)
           .onlyFor(VisibilityWorkloads::hasSnapshots);
 
@@ -65,7 +68,7 @@ public final class VisibilityWorkloads {
       new DeclaredWorkload(
               "long-fork",
               "no two transactions see two writes in opposite orders",
-              drawn((number, seed) -> stepOfGroup(number)),
+              randomOperations((number, seed) -> stepOfGroup(number)),
               options -> Generators.once(readOfGroup(0)),
               VisibilityWorkloads::longForkChecker)
           .onlyFor(promised -> promised.level().isAtLeast(Isolation.Level.PREFIX));
@@ -76,7 +79,8 @@ public final class VisibilityWorkloads {
               "monotonic",
               "counters that only rise are never seen to fall",
               options ->
-                  drawn((number, seed) -> incrementOrRead(seed, options.keys())).apply(options),
+                  randomOperations((number, seed) -> incrementOrRead(seed, options.keys()))
+                      .apply(options),
               options -> Generators.once(readOfCounters(options.keys())),
               aggregate("monotonic"))
           .onlyFor(
@@ -89,7 +93,7 @@ public final class VisibilityWorkloads {
               "of two inserts that each look for the other's row, at most one succeeds",
               options -> new InsertPairGenerator(0),
               options -> Generators.once(InsertPairGenerator.read(0)),
-              asPromised("adya-g2"))
+              checkerForPromise("adya-g2"))
           .onlyFor(promised -> promised.level() == Isolation.Level.SERIALIZABLE);
 
   /** Writes of values that never repeat, and clients that watch all keys. */
@@ -98,7 +102,7 @@ public final class VisibilityWorkloads {
               "watch",
               "every change arrives at each watch, once and in order, also after reconnecting",
               options ->
-                  drawn((number, seed) -> writeOrWatch(number, seed, options.keys()))
+                  randomOperations((number, seed) -> writeOrWatch(number, seed, options.keys()))
                       .apply(options),
               options -> Generators.each(Collections.nCopies(FINAL_WATCHES, watch("watch-all"))),
               aggregate("watch"))
@@ -119,7 +123,7 @@ public final class VisibilityWorkloads {
   }
 
   /** Chooses the form of a check that fits what a store promises. */
-  private static Function<Options, Checker> asPromised(String check) {
+  private static Function<Options, Checker> checkerForPromise(String check) {
     return options -> {
       boolean inRealTime = options.isolation().order() == Isolation.Order.REALTIME;
       return aggregate(inRealTime ? check + ":linearizable" : check).apply(options);
@@ -127,15 +131,15 @@ public final class VisibilityWorkloads {
   }
 
   /**
-   * Half of them go to an account that only receives. Another one takes its place from time to
-   * time, so that few transfers of unknown outcome can make up for a lost one.
+   * Half of the transfers go to an account that only receives. That account is replaced from time
+   * to time, so that few transfers of unknown outcome can mask a lost transfer.
    */
   private static Invocation transfer(long number, Seed seed) {
-    long from = seed.child("from").below(PAYING);
+    long from = seed.child("from").below(PAYING_ACCOUNTS);
     long to =
         seed.child("receiver").flip()
-            ? PAYING + (long) Math.sqrt((double) number) / 2
-            : (from + 1 + seed.child("to").below(PAYING - 1)) % PAYING;
+            ? PAYING_ACCOUNTS + (long) Math.sqrt((double) number) / 2
+            : (from + 1 + seed.child("to").below(PAYING_ACCOUNTS - 1)) % PAYING_ACCOUNTS;
     return new Invocation(
         "transfer",
         null,
@@ -163,7 +167,10 @@ public final class VisibilityWorkloads {
         REGISTER);
   }
 
-  /** Its transactions are ordinary ones, so all else that the store promises is checked, too. */
+  /**
+   * The workload uses ordinary transactions, so the store's promised isolation level is checked,
+   * too.
+   */
   private static Checker longForkChecker(Options options) {
     Checker forks = aggregate("long-fork:strict").apply(options);
     return new ComposedChecker(

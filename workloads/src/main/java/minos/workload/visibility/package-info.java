@@ -1,6 +1,6 @@
 /**
- * Workloads for stores with transactions or watches: what one client has changed, the others must
- * see whole and in order.
+ * Workloads for stores with transactions or watches: clients must see each other's changes
+ * atomically and in order.
  */
 @NullMarked
 package minos.workload.visibility;

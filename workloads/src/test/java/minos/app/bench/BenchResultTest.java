@@ -62,7 +62,7 @@ class BenchResultTest {
         new BenchLoad(BenchLoad.Kind.PUT, 1, Duration.ofSeconds(9), Duration.ofSeconds(2));
 
     BenchResult figure =
-        H2loadClient.figure(
+        H2loadClient.parseResult(
             Stream.of("1795275000000001\t200\t1500", "1795275000000002\t503\t9"), load, 4_000);
 
     assertEquals(new BenchResult(0.5, 1.5, 1.5, 4, 1), figure);

@@ -22,7 +22,7 @@ class ClosedLoopLoadTest {
   @ParameterizedTest
   @MethodSource("refusalsAndReasons")
   void says_why_in_one_line(ClientResponse refusal, String why) {
-    assertEquals(why, ClosedLoopLoad.why(refusal));
+    assertEquals(why, ClosedLoopLoad.describeFailure(refusal));
   }
 
   static Stream<Arguments> refusalsAndReasons() {

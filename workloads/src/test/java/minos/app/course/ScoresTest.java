@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 @DisplayNameGeneration(ReplaceUnderscores.class)
 class ScoresTest {
   private static final long MS = 1_000_000;
-  private final Scores.Count count = new Scores.Count(List.of("n1", "n2", "n3"));
+  private final Scores.Accumulator count = new Scores.Accumulator(List.of("n1", "n2", "n3"));
 
   @Test
   void count_what_replicas_send_to_one_another_and_not_what_clients_and_they_say() {
@@ -120,16 +120,16 @@ class ScoresTest {
   }
 
   private void asks(long ms, String type, String mid) {
-    count.sent(ms * MS, "client-0", "n1", type, mid);
+    count.addMessage(ms * MS, "client-0", "n1", type, mid);
   }
 
   private void answers(long ms, String type, String mid) {
-    count.sent(ms * MS, "n1", "client-0", type, mid);
+    count.addMessage(ms * MS, "n1", "client-0", type, mid);
   }
 
   private void replicas(int messages) {
     for (int i = 0; i < messages; i++) {
-      count.sent(0, "n1", "n2", "append", "");
+      count.addMessage(0, "n1", "n2", "append", "");
     }
   }
 }

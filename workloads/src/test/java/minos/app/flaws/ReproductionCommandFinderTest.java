@@ -45,7 +45,7 @@ class ReproductionCommandFinderTest {
 
   @Test
   void is_a_run_or_a_scene_only_for_flaws_of_the_catalogue() {
-    assertEquals(ReproductionCommandFinder.BY_RUN.size(), promisedRuns().count());
+    assertEquals(ReproductionCommandFinder.FOUND_BY_RUN.size(), promisedRuns().count());
     assertEquals(
         List.of("SM02"),
         Flaws.all().stream()

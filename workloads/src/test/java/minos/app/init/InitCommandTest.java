@@ -138,7 +138,7 @@ class InitCommandTest {
         StoreTrial.of(folder.resolve("minos.yaml"), StoreChoices.NONE)
             .store()
             .nodeRoles()
-            .inWords());
+            .describe());
   }
 
   @Test

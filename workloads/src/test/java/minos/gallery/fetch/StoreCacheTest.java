@@ -107,11 +107,11 @@ class StoreCacheTest {
         Optional.of(
             "micromamba is missing: install micromamba, mamba or conda"
                 + " (https://mamba.readthedocs.io)"),
-        cache.unavailable("kv", CONDA));
+        cache.unavailableReason("kv", CONDA));
 
     client("conda", MICROMAMBA);
 
-    assertEquals(Optional.empty(), cache.unavailable("kv", CONDA));
+    assertEquals(Optional.empty(), cache.unavailableReason("kv", CONDA));
   }
 
   @Test
@@ -254,11 +254,11 @@ class StoreCacheTest {
 
     assertEquals(
         Optional.of("npm is missing: install Node.js (Debian: apt-get install npm)"),
-        cache.unavailable("kv", NPM));
+        cache.unavailableReason("kv", NPM));
     assertEquals(
         Optional.of(
             "apt-get is missing: this store needs a machine with Debian, or a container with it"),
-        cache.unavailable("kv", DEBIAN));
+        cache.unavailableReason("kv", DEBIAN));
   }
 
   @Test

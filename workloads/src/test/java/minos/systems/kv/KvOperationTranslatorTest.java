@@ -273,13 +273,14 @@ class KvOperationTranslatorTest {
   }
 
   private static KvOperationTranslator next(KvOperationTranslator call, Reply reply) {
-    return assertInstanceOf(KvOperationTranslator.Step.More.class, call.after(answer(reply), N2))
+    return assertInstanceOf(
+            KvOperationTranslator.Step.NextRequest.class, call.nextStep(answer(reply), N2))
         .call();
   }
 
   private static Completion completion(
       KvOperationTranslator call, CallOutcome outcome, Optional<String> node) {
-    return assertInstanceOf(KvOperationTranslator.Step.End.class, call.after(outcome, node))
+    return assertInstanceOf(KvOperationTranslator.Step.End.class, call.nextStep(outcome, node))
         .completion();
   }
 

@@ -120,7 +120,7 @@ public record ProgramRun(Verdict verdict, RunResult result) {
         plan.faults(),
         plan.time(),
         limits,
-        RunPlan.Deep.NONE);
+        RunPlan.BackgroundPlan.NONE);
   }
 
   private static Generator withoutWaiting(Generator generator) {

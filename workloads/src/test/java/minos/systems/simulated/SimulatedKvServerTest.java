@@ -195,8 +195,8 @@ class SimulatedKvServerTest {
                 disks),
             one,
             1,
-            SimSettings.CALM,
-            SimSettings.CALM,
+            SimSettings.RELIABLE,
+            SimSettings.RELIABLE,
             time);
     clusters.add(cluster);
     cluster.open(0);

@@ -205,16 +205,16 @@ class AttachedStoreTest {
         new Op(0, 0, 0, Op.Type.INVOKE, "txn", null, List.of(List.of("w", 1L, 5L)), Map.of());
     Op poll = new Op(0, 0, 0, Op.Type.INVOKE, "poll", null, Map.of("2", 7L), Map.of());
 
-    assertEquals(List.of(List.of("w", first + 1, 5L)), keys.sent(transaction).value());
-    assertEquals(Map.of(String.valueOf(first + 2), 7L), keys.sent(poll).value());
+    assertEquals(List.of(List.of("w", first + 1, 5L)), keys.toStore(transaction).value());
+    assertEquals(Map.of(String.valueOf(first + 2), 7L), keys.toStore(poll).value());
     assertEquals(
         first,
-        keys.sent(new Op(0, 0, 0, Op.Type.INVOKE, "read", null, null, Map.of("object", "bank")))
+        keys.toStore(new Op(0, 0, 0, Op.Type.INVOKE, "read", null, null, Map.of("object", "bank")))
             .key());
     for (Op op : List.of(transaction, poll)) {
       assertEquals(
           op.value(),
-          keys.received(op, new Client.Completion(Op.Type.OK, keys.sent(op).value(), Map.of()))
+          keys.fromStore(op, new Client.Completion(Op.Type.OK, keys.toStore(op).value(), Map.of()))
               .value());
     }
   }

@@ -77,12 +77,14 @@ class RunKeysPropertyTest {
   void are_those_of_the_run_in_every_workload_that_is_not_refused(Style style) throws Exception {
     StoreDescription store = store(style);
     for (Workload workload : WORKLOADS) {
-      for (long seed = 1; seed <= SEEDS && new StoreWorkloads(store).has(workload.name()); seed++) {
+      for (long seed = 1;
+          seed <= SEEDS && new StoreWorkloads(store).canRun(workload.name());
+          seed++) {
         RunKeys keys = new RunKeys(store);
         List<Op> sent = new ArrayList<>();
         try (Client client =
             PositionedClient.of(workload.name(), new RealTime())
-                .apply(keys.around(new Recorder(sent)))) {
+                .apply(keys.wrap(new Recorder(sent)))) {
           operations(workload, seed).forEach(op -> client.invoke(op, completion -> {}));
         }
 
@@ -116,7 +118,7 @@ class RunKeysPropertyTest {
 
     assertEquals(
         Map.of("3", 5L),
-        keys.received(op("bank", "read", null), new Completion(Op.Type.OK, balances, Map.of()))
+        keys.fromStore(op("bank", "read", null), new Completion(Op.Type.OK, balances, Map.of()))
             .value());
   }
 
@@ -124,9 +126,9 @@ class RunKeysPropertyTest {
   void are_required_of_an_operation_that_no_sample_has_shown() throws Exception {
     RunKeys keys = new RunKeys(store(Style.PROGRAM));
 
-    assertThrows(IllegalArgumentException.class, () -> keys.sent(op("ledger", "reset", null)));
+    assertThrows(IllegalArgumentException.class, () -> keys.toStore(op("ledger", "reset", null)));
     assertThrows(
-        IllegalArgumentException.class, () -> keys.sent(op("ledger", "reset", List.of(1L, 2L))));
+        IllegalArgumentException.class, () -> keys.toStore(op("ledger", "reset", List.of(1L, 2L))));
   }
 
   private static Op op(String object, String f, @Nullable Object key) {
@@ -145,7 +147,7 @@ class RunKeysPropertyTest {
             || StoreOperations.object(op).equals("monotonic");
     String key = places.contains("key") && op.key() != null ? op.key().toString() : "";
     String value =
-        places.contains("value") && hasKeysInValue ? ClientProgramProtocol.text(op.value()) : "";
+        places.contains("value") && hasKeysInValue ? ClientProgramProtocol.toJson(op.value()) : "";
     return NUMBER
         .matcher(key + " " + NO_KEY.matcher(value).replaceAll(""))
         .results()

@@ -15,71 +15,72 @@ import org.jspecify.annotations.Nullable;
  * element that nobody can have added by then.
  */
 final class AddOperationFinder {
-  private final ObjectHistory part;
-  private final Map<Object, Integer> firstTried = new LinkedHashMap<>();
-  private final Map<Object, Integer> firstDone = new HashMap<>();
+  private final ObjectHistory history;
+  private final Map<Object, Integer> firstAttempt = new LinkedHashMap<>();
+  private final Map<Object, Integer> firstAcknowledged = new HashMap<>();
 
   /** The elements with an addition that did not fail. */
-  private final Set<Object> possible = new HashSet<>();
+  private final Set<Object> possiblyAdded = new HashSet<>();
 
-  AddOperationFinder(ObjectHistory part) {
-    this.part = part;
+  AddOperationFinder(ObjectHistory history) {
+    this.history = history;
   }
 
   void add(int operation) {
-    Object element = part.element(operation);
-    firstTried.putIfAbsent(element, operation);
-    if (!part.isFailed(operation)) {
-      possible.add(element);
+    Object element = history.element(operation);
+    firstAttempt.putIfAbsent(element, operation);
+    if (!history.isFailed(operation)) {
+      possiblyAdded.add(element);
     }
-    if (part.isOk(operation)) {
-      firstDone.merge(element, operation, part::earlierEnd);
+    if (history.isOk(operation)) {
+      firstAcknowledged.merge(element, operation, history::firstCompleted);
     }
   }
 
   boolean wasTried(Object element) {
-    return firstTried.containsKey(element);
+    return firstAttempt.containsKey(element);
   }
 
   /** For each acknowledged element, in the order of the attempts, the addition that ended first. */
   Map<Object, Integer> acknowledged() {
-    Map<Object, Integer> acknowledged = new LinkedHashMap<>(firstTried);
-    acknowledged.keySet().retainAll(firstDone.keySet());
-    acknowledged.putAll(firstDone);
+    Map<Object, Integer> acknowledged = new LinkedHashMap<>(firstAttempt);
+    acknowledged.keySet().retainAll(firstAcknowledged.keySet());
+    acknowledged.putAll(firstAcknowledged);
     return acknowledged;
   }
 
   /**
    * Reports the first element that a read cannot have returned, or has returned twice.
    *
-   * @param list all that it found, or all that it found on one node
+   * @param list the elements that the read returned, in total or for one node
    */
-  void refuse(int read, List<?> list, CheckFindings tally) {
+  void checkRead(int read, List<?> list, CheckFindings findings) {
     Set<Object> seen = new HashSet<>();
     for (Object element : list) {
       Optional<Reason> objection =
           seen.add(element)
-              ? objection(element, read).map(why -> Reason.of(", ", why))
+              ? whyImpossible(element, read).map(why -> Reason.of(", ", why))
               : Optional.of(Reason.of(" twice"));
       if (objection.isPresent()) {
-        tally.finding(
-            Reason.of("%s found %s%s.").formatted(part.describe(read), element, objection.get()),
+        findings.addStrictViolation(
+            Reason.of("%s found %s%s.").formatted(history.describe(read), element, objection.get()),
             read);
         return;
       }
     }
   }
 
-  private Optional<Reason> objection(@Nullable Object found, int read) {
-    Integer tried = firstTried.get(found);
+  private Optional<Reason> whyImpossible(@Nullable Object found, int read) {
+    Integer tried = firstAttempt.get(found);
     if (tried == null) {
       return Optional.of(Reason.of("which nobody ever added"));
     }
-    if (!possible.contains(found)) {
-      return Optional.of(Reason.of("but its add failed: %s").formatted(part.describe(tried)));
+    if (!possiblyAdded.contains(found)) {
+      return Optional.of(Reason.of("but its add failed: %s").formatted(history.describe(tried)));
     }
-    return part.invoked(tried) > part.completed(read)
-        ? Optional.of(Reason.of("but it was added only later: %s").formatted(part.describe(tried)))
+    return history.invoked(tried) > history.completed(read)
+        ? Optional.of(
+            Reason.of("but it was added only later: %s").formatted(history.describe(tried)))
         : Optional.empty();
   }
 }

@@ -12,9 +12,11 @@ import minos.history.Columns;
  * Runs an aggregate check on each object, such as a comparison of all added with all read elements.
  *
  * @param byKey whether objects are checked separately
- * @param count checks one object; throws IllegalArgumentException if it does not know an operation
+ * @param objectCheck checks one object; throws IllegalArgumentException if it does not know an
+ *     operation
  */
-record AggregateChecker(String name, boolean byKey, Function<ObjectHistory, CheckFindings> count)
+record AggregateChecker(
+    String name, boolean byKey, Function<ObjectHistory, CheckFindings> objectCheck)
     implements Checker {
 
   @Override
@@ -23,21 +25,21 @@ record AggregateChecker(String name, boolean byKey, Function<ObjectHistory, Chec
       return Verdict.unknown(name, "Not checked: the history has no client operations.");
     }
     if (!byKey) {
-      return judge(name, ObjectHistory.whole(columns));
+      return checkObject(name, ObjectHistory.whole(columns));
     }
     List<Verdict> parts = new ArrayList<>();
-    for (ObjectHistory part : ObjectHistory.byKey(columns)) {
+    for (ObjectHistory history : ObjectHistory.byKey(columns)) {
       Object key = columns.keyAt(parts.size());
-      parts.add(judge(key == null ? name : name + " key " + key, part));
+      parts.add(checkObject(key == null ? name : name + " key " + key, history));
     }
     return parts.size() == 1 ? parts.getFirst() : Verdict.of(name, parts);
   }
 
-  private Verdict judge(String as, ObjectHistory part) {
+  private Verdict checkObject(String checkerName, ObjectHistory history) {
     try {
-      return count.apply(part).verdict(as);
+      return objectCheck.apply(history).verdict(checkerName);
     } catch (IllegalArgumentException | ArithmeticException e) {
-      return Verdict.unknown(as, "Not checked: %s.".formatted(e.getMessage()));
+      return Verdict.unknown(checkerName, "Not checked: %s.".formatted(e.getMessage()));
     }
   }
 }

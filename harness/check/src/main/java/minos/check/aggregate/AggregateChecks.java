@@ -25,9 +25,9 @@ import minos.check.aggregate.visibility.UpsertCheck;
 public final class AggregateChecks {
   private static final String STRICT = "strict";
   private static final String LINEARIZABLE = "linearizable";
-  private static final String BELOW_ZERO = "negative-balances";
+  private static final String NEGATIVE_BALANCES = "negative-balances";
 
-  /** Stands for any whole number. */
+  /** The placeholder for an option that is an integer. */
   private static final String TOTAL = "TOTAL";
 
   private static final List<Entry> CHECKS =
@@ -44,23 +44,24 @@ public final class AggregateChecks {
               "no element that was acknowledged or read is missing in the end; with"
                   + " set-full:linearizable, none is missing at any time",
               List.of(LINEARIZABLE, STRICT),
-              (part, options) ->
-                  SetFullCheck.of(part, options.contains(LINEARIZABLE), options.contains(STRICT))),
+              (history, options) ->
+                  SetFullCheck.of(
+                      history, options.contains(LINEARIZABLE), options.contains(STRICT))),
           strict(
               "queue",
               Scope.OBJECT,
-              QueueChecks::nothingFromNowhere,
+              QueueChecks::checkQueue,
               "no element is dequeued before it is enqueued, or more often than it is enqueued"),
           strict(
               "total-queue",
               Scope.OBJECT,
-              QueueChecks::allComesOut,
+              QueueChecks::checkTotalQueue,
               "every acknowledged element is dequeued, and only elements that a client tried to "
                   + "enqueue"),
           plain(
               "at-least-once",
               Scope.OBJECT,
-              QueueChecks::atLeastOnce,
+              QueueChecks::checkAtLeastOnce,
               "as total-queue, but unknown if a missing element may be in the queue, or with a"
                   + " dequeue of unknown outcome"),
           plain(
@@ -68,7 +69,7 @@ public final class AggregateChecks {
               Scope.OBJECT,
               CounterCheck::of,
               "every read is between the sum of acknowledged additions and that of all additions"),
-          // Of the checks for Maelstrom's workloads, Jepsen only has this one.
+          // Checks for Maelstrom's workloads follow; only the first one is also in Jepsen.
           plain("unique-ids", Scope.HISTORY, UniqueIdsCheck::of, "no generated id is repeated"),
           plain("echo", Scope.HISTORY, EchoCheck::of, "every echo returns its payload"),
           plain(
@@ -92,12 +93,12 @@ public final class AggregateChecks {
               Scope.HISTORY,
               "transfers keep the total, and no balance is negative; bank:100 sets the total,"
                   + " bank:negative-balances allows negative balances",
-              List.of(TOTAL, BELOW_ZERO, STRICT),
-              (part, options) ->
+              List.of(TOTAL, NEGATIVE_BALANCES, STRICT),
+              (history, options) ->
                   BankCheck.of(
-                      part,
+                      history,
                       total(options),
-                      options.contains(BELOW_ZERO),
+                      options.contains(NEGATIVE_BALANCES),
                       options.contains(STRICT))),
           new Entry(
               "transfers",
@@ -105,7 +106,7 @@ public final class AggregateChecks {
               "as bank, for accounts that begin at 0; one that only receives has each acknowledged"
                   + " transfer in the end",
               List.of(LINEARIZABLE),
-              (part, options) -> TransfersCheck.of(part, options.contains(LINEARIZABLE))),
+              (history, options) -> TransfersCheck.of(history, options.contains(LINEARIZABLE))),
           plain(
               "watch",
               Scope.HISTORY,
@@ -138,7 +139,7 @@ public final class AggregateChecks {
               Scope.OBJECT,
               "of two inserts that each look for the other's row, at most one succeeds",
               List.of(LINEARIZABLE),
-              (part, options) -> AdyaG2Check.of(part, options.contains(LINEARIZABLE))),
+              (history, options) -> AdyaG2Check.of(history, options.contains(LINEARIZABLE))),
           strict(
               "upsert",
               Scope.OBJECT,
@@ -175,12 +176,14 @@ public final class AggregateChecks {
   }
 
   /**
-   * @param options all that the check has
+   * The definition of a check.
+   *
+   * @param options all options that the check accepts
    */
   private record Entry(String name, Scope scope, String summary, List<String> options, Rule rule) {}
 
   private interface Rule {
-    CheckFindings of(ObjectHistory part, Set<String> options);
+    CheckFindings of(ObjectHistory history, Set<String> options);
   }
 
   /** The requirement of each check in one line, by the check's name. */
@@ -191,11 +194,13 @@ public final class AggregateChecks {
   }
 
   /**
-   * @param asked name and options in any order: {@code bank:100}, {@code
+   * Creates a checker; empty if its name or an option is unknown.
+   *
+   * @param nameAndOptions the name, followed by options in any order: {@code bank:100}, {@code
    *     set-full:linearizable:strict}
    */
-  public static Optional<Checker> named(String asked) {
-    List<String> words = List.of(asked.split(":", -1));
+  public static Optional<Checker> named(String nameAndOptions) {
+    List<String> words = List.of(nameAndOptions.split(":", -1));
     Entry check = entry(words.getFirst()).orElse(null);
     List<String> options = words.subList(1, words.size());
     if (check == null || !areKnown(options, check.options())) {
@@ -204,7 +209,9 @@ public final class AggregateChecks {
     Set<String> chosen = Set.copyOf(options);
     return Optional.of(
         new AggregateChecker(
-            asked, check.scope() == Scope.OBJECT, part -> check.rule().of(part, chosen)));
+            nameAndOptions,
+            check.scope() == Scope.OBJECT,
+            history -> check.rule().of(history, chosen)));
   }
 
   /** The possible options of a check; empty if there is no such check. */
@@ -227,7 +234,7 @@ public final class AggregateChecks {
   /** A check without options. */
   private static Entry plain(
       String name, Scope scope, Function<ObjectHistory, CheckFindings> rule, String summary) {
-    return new Entry(name, scope, summary, List.of(), (part, options) -> rule.apply(part));
+    return new Entry(name, scope, summary, List.of(), (history, options) -> rule.apply(history));
   }
 
   /** A check whose only option is {@code strict}. */
@@ -241,7 +248,7 @@ public final class AggregateChecks {
         scope,
         summary,
         List.of(STRICT),
-        (part, options) -> rule.apply(part, options.contains(STRICT)));
+        (history, options) -> rule.apply(history, options.contains(STRICT)));
   }
 
   private static Optional<Entry> entry(String name) {

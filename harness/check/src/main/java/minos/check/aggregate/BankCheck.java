@@ -15,33 +15,37 @@ import org.jspecify.annotations.Nullable;
  * read lacks count as 0.
  */
 final class BankCheck {
-  private final ObjectHistory part;
-  private final CheckFindings tally;
-  private final boolean belowZero;
+  private final ObjectHistory history;
+  private final CheckFindings findings;
+  private final boolean allowsNegative;
 
-  BankCheck(ObjectHistory part, boolean belowZero, boolean strict) {
-    this.part = part;
-    this.belowZero = belowZero;
-    this.tally = new CheckFindings(part, strict);
+  BankCheck(ObjectHistory history, boolean allowsNegative, boolean strict) {
+    this.history = history;
+    this.allowsNegative = allowsNegative;
+    this.findings = new CheckFindings(history, strict);
   }
 
   /**
-   * @param total of all balances; if empty, that of the first read
-   * @param belowZero whether balances may be negative
+   * Checks a bank history.
+   *
+   * @param total the expected sum of all balances; if empty, the sum in the first read
+   * @param allowsNegative whether balances may be negative
    * @param strict whether every read must have the same accounts
    */
   static CheckFindings of(
-      ObjectHistory part, Optional<Long> total, boolean belowZero, boolean strict) {
-    BankCheck bank = new BankCheck(part, belowZero, strict);
-    return bank.check(total, bank::sameAccounts);
+      ObjectHistory history, Optional<Long> total, boolean allowsNegative, boolean strict) {
+    BankCheck bank = new BankCheck(history, allowsNegative, strict);
+    return bank.check(total, bank::checkSameAccounts);
   }
 
   /**
-   * @param accounts compares the accounts of a read with those of the first one
+   * Checks the balances and the total of every successful read.
+   *
+   * @param accountCheck compares the accounts of a read with those of the first read
    */
-  CheckFindings check(Optional<Long> total, BiConsumer<Integer, Integer> accounts) {
-    part.each("bank", List.of("transfer", "read"), operation -> {});
-    List<Integer> reads = part.okByEnd("read");
+  CheckFindings check(Optional<Long> total, BiConsumer<Integer, Integer> accountCheck) {
+    history.validateEach("bank", List.of("transfer", "read"), operation -> {});
+    List<Integer> reads = history.okByCompletion("read");
     Optional<Integer> first =
         reads.stream()
             .filter(read ->
@@ -49,84 +53,86 @@ final class BankCheck {
                     && balances(read).values().stream().allMatch(Number.class::isInstance))
             .findFirst();
     if (reads.isEmpty()) {
-      tally.unsure("Not checked: no read of the balances completed.");
+      findings.addDoubt("Not checked: no read of the balances completed.");
     }
     for (int read : reads) {
-      if (eachIsRight(read)) {
+      if (checkBalances(read)) {
         total.ifPresentOrElse(
-            expected -> compare(read, BigDecimal.valueOf(expected)),
-            () -> first.ifPresent(before -> compare(read, before)));
+            expected -> checkTotal(read, BigDecimal.valueOf(expected)),
+            () -> first.ifPresent(firstRead -> checkTotal(read, firstRead)));
       }
       if (balances(read).containsKey("nil")) {
-        wrong(read, "an account has the id nil");
+        reportViolation(read, "an account has the id nil");
       }
-      first.ifPresent(before -> accounts.accept(read, before));
+      first.ifPresent(firstRead -> accountCheck.accept(read, firstRead));
     }
-    return tally;
+    return findings;
   }
 
-  private boolean eachIsRight(int read) {
+  private boolean checkBalances(int read) {
     for (Map.Entry<?, ?> balance : balances(read).entrySet()) {
       if (balance.getValue() instanceof String text && text.matches("-?[0-9.]+")) {
         // The client, not the store, is to blame.
-        throw part.wrong(read, "a balance must be a number, not the text " + text);
+        throw history.badInput(read, "a balance must be a number, not the text " + text);
       }
       if (!(balance.getValue() instanceof Number number)
-          || (!belowZero && number.doubleValue() < 0)) {
-        wrong(read, "account %s holds %s".formatted(balance.getKey(), balance.getValue()));
+          || (!allowsNegative && number.doubleValue() < 0)) {
+        reportViolation(
+            read, "account %s holds %s".formatted(balance.getKey(), balance.getValue()));
         return false;
       }
     }
     return true;
   }
 
-  private void compare(int read, BigDecimal expected) {
+  private void checkTotal(int read, BigDecimal expected) {
     if (sum(read).compareTo(expected) != 0) {
-      wrong(
+      reportViolation(
           read,
           "the total is %s, not %s".formatted(sum(read).toPlainString(), expected.toPlainString()));
     }
   }
 
-  private void compare(int read, int before) {
-    if (sum(read).compareTo(sum(before)) != 0) {
-      tally.wrong(
+  private void checkTotal(int read, int firstRead) {
+    if (sum(read).compareTo(sum(firstRead)) != 0) {
+      findings.addViolation(
           Reason.of("%s found a total of %s, but %s found %s.")
               .formatted(
-                  part.describe(read),
+                  history.describe(read),
                   sum(read).toPlainString(),
-                  part.describe(before),
-                  sum(before).toPlainString()),
+                  history.describe(firstRead),
+                  sum(firstRead).toPlainString()),
           read,
-          before);
+          firstRead);
     }
   }
 
-  private void sameAccounts(int read, int before) {
-    if (!balances(read).keySet().equals(balances(before).keySet())) {
-      tally.finding(
+  private void checkSameAccounts(int read, int firstRead) {
+    if (!balances(read).keySet().equals(balances(firstRead).keySet())) {
+      findings.addStrictViolation(
           Reason.of("%s found the accounts %s, but %s found %s.")
               .formatted(
-                  part.describe(read),
+                  history.describe(read),
                   balances(read).keySet(),
-                  part.describe(before),
-                  balances(before).keySet()),
+                  history.describe(firstRead),
+                  balances(firstRead).keySet()),
           read,
-          before);
+          firstRead);
     }
   }
 
   Map<?, ?> balances(int read) {
-    return switch (part.result(read)) {
+    return switch (history.result(read)) {
       case null -> Map.of();
       case Map<?, ?> balances -> balances;
       case List<?> balances -> {
-        Map<Integer, @Nullable Object> byPlace = new LinkedHashMap<>();
-        balances.forEach(balance -> byPlace.put(byPlace.size(), balance));
-        yield byPlace;
+        Map<Integer, @Nullable Object> byIndex = new LinkedHashMap<>();
+        balances.forEach(balance -> byIndex.put(byIndex.size(), balance));
+        yield byIndex;
       }
       case Object other ->
-          throw part.wrong(read, "a read of bank returns a map or list of balances, not " + other);
+          throw history.badInput(
+              read, "a read of bank returns a map or list of balances, not " + other);
     };
   }
 
@@ -136,7 +142,8 @@ final class BankCheck {
         .reduce(BigDecimal.ZERO, BigDecimal::add);
   }
 
-  private void wrong(int read, String what) {
-    tally.wrong(Reason.of("%s found that %s.").formatted(part.describe(read), what), read);
+  private void reportViolation(int read, String what) {
+    findings.addViolation(
+        Reason.of("%s found that %s.").formatted(history.describe(read), what), read);
   }
 }

@@ -9,99 +9,100 @@ import java.util.Set;
 import minos.check.proof.Reason;
 
 /**
- * Checks that every node has all broadcast messages, or all added elements, in the end. All
- * elements whose addition was acknowledged, or that some read found, must be on every node in the
- * end, as the {@link FinalReads} find it after all faults were healed. No read may find an element
- * that nobody sent, or one twice, which only Maelstrom allows. Earlier reads may lack elements.
+ * Checks that every node eventually has all broadcast messages, or all added elements. The {@link
+ * FinalReads}, after all faults were healed, must find on every node each element that was
+ * acknowledged or read. No read may find an element that nobody sent, and only Maelstrom's reads
+ * may contain duplicates. Earlier reads may lack elements.
  */
 final class BroadcastCheck {
   private static final List<String> ADDS = List.of("broadcast", "add");
-  private static final List<String> KNOWN =
+  private static final List<String> OPERATIONS =
       List.of("broadcast", "add", "read", FinalReads.READ_ALL);
 
-  private final ObjectHistory part;
-  private final AddOperationFinder added;
-  private final CheckFindings tally;
+  private final ObjectHistory history;
+  private final AddOperationFinder additions;
+  private final CheckFindings findings;
   private final List<Integer> reads = new ArrayList<>();
 
   /** For each element, the operation whose completion first proves that the element was added. */
-  private final Map<Object, Integer> knownBy = new HashMap<>();
+  private final Map<Object, Integer> provenBy = new HashMap<>();
 
-  private BroadcastCheck(ObjectHistory part) {
-    this.part = part;
-    this.tally = new CheckFindings(part);
-    this.added = new AddOperationFinder(part);
+  private BroadcastCheck(ObjectHistory history) {
+    this.history = history;
+    this.findings = new CheckFindings(history);
+    this.additions = new AddOperationFinder(history);
   }
 
-  static CheckFindings of(ObjectHistory part) {
-    BroadcastCheck delivery = new BroadcastCheck(part);
-    part.each("broadcast", KNOWN, delivery::operation);
-    delivery.judge();
-    return delivery.tally;
+  static CheckFindings of(ObjectHistory history) {
+    BroadcastCheck delivery = new BroadcastCheck(history);
+    history.validateEach("broadcast", OPERATIONS, delivery::collect);
+    delivery.checkDelivery();
+    return delivery.findings;
   }
 
-  private void operation(int operation) {
-    if (ADDS.contains(part.f(operation))) {
-      added.add(operation);
-    } else if (part.isOk(operation)
-        && part.f(operation).equals("read")
-        && part.list(operation).isPresent()) {
+  private void collect(int operation) {
+    if (ADDS.contains(history.f(operation))) {
+      additions.add(operation);
+    } else if (history.isOk(operation)
+        && history.f(operation).equals("read")
+        && history.resultList(operation).isPresent()) {
       reads.add(operation);
     }
   }
 
-  private void judge() {
-    added.acknowledged().forEach(this::known);
-    List<FinalReads.Held> last = FinalReads.of(part);
-    boolean mayRepeat = !last.isEmpty() && !part.has(FinalReads.READ_ALL);
+  private void checkDelivery() {
+    additions.acknowledged().forEach(this::recordProof);
+    List<FinalReads.FinalValue> finalValues = FinalReads.of(history);
+    boolean mayRepeat = !finalValues.isEmpty() && !history.has(FinalReads.READ_ALL);
     for (int read : reads) {
-      List<?> list = part.list(read).orElseThrow();
-      added.refuse(read, mayRepeat ? list.stream().distinct().toList() : list, tally);
-      list.forEach(element -> known(element, read));
+      List<?> list = history.resultList(read).orElseThrow();
+      additions.checkRead(read, mayRepeat ? list.stream().distinct().toList() : list, findings);
+      list.forEach(element -> recordProof(element, read));
     }
-    if (last.isEmpty()) {
-      tally.unsure("Not checked: no final read of all nodes completed.");
-    } else if (knownBy.isEmpty()) {
-      tally.unsure("Not checked: no message was acknowledged or read.");
+    if (finalValues.isEmpty()) {
+      findings.addDoubt("Not checked: no final read of all nodes completed.");
+    } else if (provenBy.isEmpty()) {
+      findings.addDoubt("Not checked: no message was acknowledged or read.");
     } else {
-      last.forEach(this::judge);
+      finalValues.forEach(this::checkDelivery);
     }
   }
 
-  private void known(Object element, int operation) {
-    knownBy.merge(element, operation, part::earlierEnd);
+  private void recordProof(Object element, int operation) {
+    provenBy.merge(element, operation, history::firstCompleted);
   }
 
-  private void judge(FinalReads.Held held) {
-    int read = held.read();
-    boolean isOneNode = part.f(read).equals("read");
-    if (!((isOneNode && held.value() == null ? List.of() : held.value()) instanceof List<?> list)) {
-      throw part.wrong(read, held.node() + " has no list, but " + held.value());
+  private void checkDelivery(FinalReads.FinalValue finalValue) {
+    int read = finalValue.read();
+    boolean isOneNode = history.f(read).equals("read");
+    if (!((isOneNode && finalValue.value() == null ? List.of() : finalValue.value())
+        instanceof List<?> list)) {
+      throw history.badInput(read, finalValue.node() + " has no list, but " + finalValue.value());
     }
     if (!isOneNode) {
-      added.refuse(read, list, tally);
+      additions.checkRead(read, list, findings);
     }
     Set<Object> found = new HashSet<>(list);
     List<Map.Entry<Object, Integer>> missing =
-        knownBy.entrySet().stream()
-            .filter(known -> !found.contains(known.getKey()))
-            .filter(known -> part.completed(known.getValue()) < part.invoked(read))
+        provenBy.entrySet().stream()
+            .filter(proof -> !found.contains(proof.getKey()))
+            .filter(proof -> history.completed(proof.getValue()) < history.invoked(read))
             .sorted(Map.Entry.comparingByValue())
             .toList();
     if (!missing.isEmpty()) {
-      int known = missing.getFirst().getValue();
-      tally.wrong(
+      int proof = missing.getFirst().getValue();
+      findings.addViolation(
           Reason.of(
                   "%s never received %s. For example, %s was certainly sent by %s, but %s did not"
                       + " find it there.")
               .formatted(
-                  held.node(),
-                  ObjectHistory.some(missing.stream().map(Map.Entry::getKey).toList()),
+                  finalValue.node(),
+                  ObjectHistory.summarize(missing.stream().map(Map.Entry::getKey).toList()),
                   missing.getFirst().getKey(),
-                  part.describe(known),
-                  part.describe(read)),
+                  history.describe(proof),
+                  history.describe(read)),
           read,
-          known);
+          proof);
     }
   }
 }

@@ -20,137 +20,149 @@ import minos.check.proof.Reason;
 import minos.check.proof.Reasons;
 import minos.history.Operation;
 
-/** The findings of one check: violations, open questions, and notes. */
+/** The findings of one check: violations, doubts and notes. */
 public final class CheckFindings {
   /** The anomaly of checks that have no names for their violations. */
-  public static final String UNNAMED = "miscount";
+  public static final String DEFAULT_ANOMALY = "miscount";
 
-  private final ObjectHistory part;
+  private final ObjectHistory history;
   private final boolean strict;
-  private final List<Reason> wrong = new ArrayList<>();
-  private final List<Reason> unsure = new ArrayList<>();
+  private final List<Reason> violations = new ArrayList<>();
+  private final List<Reason> doubts = new ArrayList<>();
   private final List<Reason> notes = new ArrayList<>();
-  private Optional<Reason> firstAllowed = Optional.empty();
-  private int allowed;
+  private Optional<Reason> firstTolerated = Optional.empty();
+  private int toleratedCount;
 
-  /** The first of each anomaly. */
-  private final Map<String, Counterexample> shown = new LinkedHashMap<>();
+  /** The first counterexample of each anomaly. */
+  private final Map<String, Counterexample> counterexamples = new LinkedHashMap<>();
 
   /** Creates the findings of a check without options. */
-  public CheckFindings(ObjectHistory part) {
-    this(part, true);
+  public CheckFindings(ObjectHistory history) {
+    this(history, true);
   }
 
   /**
-   * @param strict whether a {@link #finding} is a violation
+   * Creates empty findings.
+   *
+   * @param strict whether {@link #addStrictViolation} adds a violation instead of a note
    */
-  public CheckFindings(ObjectHistory part, boolean strict) {
-    this.part = part;
+  public CheckFindings(ObjectHistory history, boolean strict) {
+    this.history = history;
     this.strict = strict;
   }
 
   /**
+   * Adds a violation without a counterexample.
+   *
    * @param sentence a whole sentence
    */
-  void wrong(String sentence) {
-    wrong.add(Reason.of(sentence));
+  void addViolation(String sentence) {
+    violations.add(Reason.of(sentence));
   }
 
   /**
    * Adds a violation by the numbers of its operations.
    *
-   * @param refused the operation that cannot be right beside the others
+   * @param refused the operation that contradicts the others
    */
-  public void wrong(Reason sentence, int refused, int... others) {
-    wrong(UNNAMED, sentence, refused, others);
+  public void addViolation(Reason sentence, int refused, int... others) {
+    addViolation(DEFAULT_ANOMALY, sentence, refused, others);
   }
 
-  /** The same, for a check that tells several anomalies apart. */
-  public void wrong(String anomaly, Reason sentence, int refused, int... others) {
-    if (!shown.containsKey(anomaly)) {
+  /** Adds a violation with a name, for a check that distinguishes several anomalies. */
+  public void addViolation(String anomaly, Reason sentence, int refused, int... others) {
+    if (!counterexamples.containsKey(anomaly)) {
       List<Operation> core =
           IntStream.concat(IntStream.of(others), IntStream.of(refused))
               .sorted()
               .distinct()
-              .mapToObj(part::operation)
+              .mapToObj(history::operation)
               .toList();
-      Certificate told = new Certificate.Told(anomaly, core, sentence, false);
-      shown.put(anomaly, new Counterexample(part.operation(refused), List.of(), told));
+      Certificate certificate = new Certificate.Told(anomaly, core, sentence, false);
+      counterexamples.put(
+          anomaly, new Counterexample(history.operation(refused), List.of(), certificate));
     }
-    wrong.add(sentence);
+    violations.add(sentence);
   }
 
   /** Adds a deviation that only the strict form of the check reports as a violation. */
-  public void finding(Reason sentence, int refused, int... others) {
+  public void addStrictViolation(Reason sentence, int refused, int... others) {
     if (strict) {
-      wrong(sentence, refused, others);
+      addViolation(sentence, refused, others);
     } else {
-      firstAllowed = firstAllowed.or(() -> Optional.of(sentence));
-      allowed++;
+      firstTolerated = firstTolerated.or(() -> Optional.of(sentence));
+      toleratedCount++;
     }
   }
 
-  public void unsure(String sentence) {
-    unsure(Reason.of(sentence));
+  public void addDoubt(String sentence) {
+    addDoubt(Reason.of(sentence));
   }
 
-  public void unsure(Reason sentence) {
-    unsure.add(sentence);
+  public void addDoubt(Reason sentence) {
+    doubts.add(sentence);
   }
 
   /** Adds a note that does not change the verdict. */
-  public void note(String sentence) {
-    note(Reason.of(sentence));
+  public void addNote(String sentence) {
+    addNote(Reason.of(sentence));
   }
 
-  public void note(Reason sentence) {
+  public void addNote(Reason sentence) {
     notes.add(sentence);
   }
 
   Verdict verdict(String name) {
-    List<Reason> reasons = new ArrayList<>(wrong);
-    reasons.addAll(unsure);
+    List<Reason> reasons = new ArrayList<>(violations);
+    reasons.addAll(doubts);
     reasons.addAll(notes);
-    firstAllowed.ifPresent(first ->
+    firstTolerated.ifPresent(first ->
         reasons.add(
             Reason.of("A violation only with :strict%s: %s")
-                .formatted(allowed == 1 ? "" : " (%,d times)".formatted(allowed), first)));
+                .formatted(
+                    toleratedCount == 1 ? "" : " (%,d times)".formatted(toleratedCount), first)));
     Validity validity =
-        !wrong.isEmpty() ? Validity.INVALID : unsure.isEmpty() ? Validity.VALID : Validity.UNKNOWN;
-    // Each further anomaly is a part, so that a known one cannot hide it.
-    List<Verdict> further =
-        shown.values().stream()
+        !violations.isEmpty()
+            ? Validity.INVALID
+            : doubts.isEmpty() ? Validity.VALID : Validity.UNKNOWN;
+    // Each further anomaly gets its own sub-verdict, so that a known anomaly cannot hide it.
+    List<Verdict> otherAnomalies =
+        counterexamples.values().stream()
             .skip(1)
             .map(it -> new Verdict(Validity.INVALID, name, List.of(), List.of(), Optional.of(it)))
             .toList();
     return new Verdict(
-        validity, name, Reasons.of(reasons), further, shown.values().stream().findFirst());
+        validity,
+        name,
+        Reasons.of(reasons),
+        otherAnomalies,
+        counterexamples.values().stream().findFirst());
   }
 
   /**
-   * Adds a violation if operations must come before each other in a cycle.
+   * Adds a violation if the required order of operations has a cycle.
    *
-   * @param format with a place for the operations of a short cycle
-   * @param order its edges are of the kind {@link DependencyGraph#WR}
+   * @param format the message, with a placeholder for the operations of a short cycle
+   * @param order a graph with edges of the kind {@link DependencyGraph#WR}
    */
-  public void wrongIfCyclic(
+  public void checkAcyclic(
       String format, DependencyGraph.Builder order, Function<Integer, Reason> describe) {
     FilteredDependencyGraph graph =
         new FilteredDependencyGraph(order.build(), DependencyGraph.WR, false);
     for (Cycle found : new CycleSearch(graph, DependencyGraph.WR).cycles(1)) {
       List<Integer> cycle = found.transactions();
-      wrong(
+      addViolation(
           Reason.of(format).formatted(Reason.join(", ", cycle.stream().map(describe).toList())),
           Collections.max(cycle),
           cycle.stream().mapToInt(Integer::intValue).toArray());
     }
   }
 
-  /** The successful reads in the order in which they ended; without any, the verdict is open. */
+  /** Returns the successful reads in order of completion, and adds a doubt if there are none. */
   public List<Integer> requireReads() {
-    List<Integer> reads = part.okByEnd("read");
+    List<Integer> reads = history.okByCompletion("read");
     if (reads.isEmpty()) {
-      unsure("Not checked: no read completed.");
+      addDoubt("Not checked: no read completed.");
     }
     return reads;
   }

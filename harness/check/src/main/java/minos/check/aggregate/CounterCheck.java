@@ -14,10 +14,11 @@ import org.jspecify.annotations.Nullable;
  * all additions begun before it ended. Reads are not compared with each other.
  */
 final class CounterCheck {
-  private static final List<String> KNOWN = List.of("add", "increment", "inc", "decrement", "read");
+  private static final List<String> OPERATIONS =
+      List.of("add", "increment", "inc", "decrement", "read");
 
-  private final ObjectHistory part;
-  private final CheckFindings tally;
+  private final ObjectHistory history;
+  private final CheckFindings findings;
 
   /** Sum of acknowledged additions. */
   private Sum certain = new Sum(0, 0);
@@ -26,14 +27,16 @@ final class CounterCheck {
   private Sum possible = new Sum(0, 0);
 
   private final Map<Integer, Sum> certainAtStart = new HashMap<>();
-  private int judged;
+  private int checkedReads;
 
-  private CounterCheck(ObjectHistory part) {
-    this.part = part;
-    this.tally = new CheckFindings(part);
+  private CounterCheck(ObjectHistory history) {
+    this.history = history;
+    this.findings = new CheckFindings(history);
   }
 
   /**
+   * A sum of additions, split by sign.
+   *
    * @param down sum of the negative additions
    * @param up sum of the positive additions
    */
@@ -45,53 +48,53 @@ final class CounterCheck {
     }
   }
 
-  static CheckFindings of(ObjectHistory part) {
-    part.each("counter", KNOWN, operation -> {});
-    CounterCheck bounds = new CounterCheck(part);
-    for (int event : part.events()) {
-      bounds.event(event >> 1, (event & 1) == 1);
+  static CheckFindings of(ObjectHistory history) {
+    history.validateEach("counter", OPERATIONS, operation -> {});
+    CounterCheck bounds = new CounterCheck(history);
+    for (int event : history.events()) {
+      bounds.onEvent(event >> 1, (event & 1) == 1);
     }
-    if (bounds.judged == 0) {
-      bounds.tally.unsure("Not checked: no read completed.");
+    if (bounds.checkedReads == 0) {
+      bounds.findings.addDoubt("Not checked: no read completed.");
     }
-    return bounds.tally;
+    return bounds.findings;
   }
 
-  private void event(int operation, boolean ends) {
-    Optional<Long> added = Counter.added(part.f(operation), part.argument(operation));
+  private void onEvent(int operation, boolean isCompletion) {
+    Optional<Long> added = Counter.added(history.f(operation), history.argument(operation));
     if (added.isPresent()) {
-      if (!ends && !part.isFailed(operation)) {
+      if (!isCompletion && !history.isFailed(operation)) {
         possible = possible.plus(added.get());
-      } else if (ends && part.isOk(operation)) {
+      } else if (isCompletion && history.isOk(operation)) {
         certain = certain.plus(added.get());
       }
-    } else if (!ends) {
+    } else if (!isCompletion) {
       certainAtStart.put(operation, certain);
     } else {
       Sum atStart = certainAtStart.remove(operation);
-      if (atStart != null && part.isOk(operation)) {
-        judge(operation, atStart);
+      if (atStart != null && history.isOk(operation)) {
+        checkRead(operation, atStart);
       }
     }
   }
 
-  private void judge(int read, Sum atStart) {
-    long found = count(part, read, part.result(read));
-    judged++;
-    long least = Math.addExact(atStart.up(), possible.down());
-    long most = Math.addExact(atStart.down(), possible.up());
-    if (found < least || found > most) {
-      tally.wrong(
+  private void checkRead(int read, Sum atStart) {
+    long found = counterValue(history, read, history.result(read));
+    checkedReads++;
+    long lowerBound = Math.addExact(atStart.up(), possible.down());
+    long upperBound = Math.addExact(atStart.down(), possible.up());
+    if (found < lowerBound || found > upperBound) {
+      findings.addViolation(
           Reason.of("%s found %,d, but the additions by then sum up to between %,d and %,d.")
-              .formatted(part.describe(read), found, least, most),
+              .formatted(history.describe(read), found, lowerBound, upperBound),
           read);
     }
   }
 
-  static long count(ObjectHistory part, int read, @Nullable Object found) {
+  static long counterValue(ObjectHistory history, int read, @Nullable Object found) {
     if (found instanceof Long number) {
       return number;
     }
-    throw part.wrong(read, "a read of a counter returns a whole number, not " + found);
+    throw history.badInput(read, "a read of a counter returns a whole number, not " + found);
   }
 }

@@ -10,28 +10,28 @@ import org.jspecify.annotations.Nullable;
 final class EchoCheck {
   private EchoCheck() {}
 
-  static CheckFindings of(ObjectHistory part) {
-    part.each("echo", List.of("echo"), operation -> {});
-    CheckFindings tally = new CheckFindings(part);
-    int[] answered = part.operations().filter(part::isOk).toArray();
+  static CheckFindings of(ObjectHistory history) {
+    history.validateEach("echo", List.of("echo"), operation -> {});
+    CheckFindings findings = new CheckFindings(history);
+    int[] answered = history.operations().filter(history::isOk).toArray();
     for (int echo : answered) {
-      if (!isEchoed(part.argument(echo), part.result(echo))) {
-        tally.wrong(
+      if (!isEchoed(history.argument(echo), history.result(echo))) {
+        findings.addViolation(
             Reason.of("%s sent %s, but got %s back.")
-                .formatted(part.describe(echo), part.argument(echo), part.result(echo)),
+                .formatted(history.describe(echo), history.argument(echo), history.result(echo)),
             echo);
       }
     }
     long unanswered =
-        part.operations().filter(echo -> part.hasEnded(echo) && !part.isOk(echo)).count();
+        history.operations().filter(echo -> history.hasEnded(echo) && !history.isOk(echo)).count();
     if (answered.length == 0) {
-      tally.unsure("Not checked: no echo came back.");
+      findings.addDoubt("Not checked: no echo came back.");
     } else if (unanswered > 0) {
-      tally.note(
+      findings.addNote(
           "%,d of the echoes got no answer or an error. Maelstrom counts that as a violation."
               .formatted(unanswered));
     }
-    return tally;
+    return findings;
   }
 
   /** Maelstrom records the whole reply, whose field {@code echo} has the payload. */

@@ -6,104 +6,106 @@ import minos.check.proof.Reason;
 import minos.model.Counter;
 
 /**
- * Checks that every node has the sum of all additions in the end. The counter begins at 0, and
- * additions may be negative. A read may be stale, but must be between the sum of all negative and
- * that of all positive additions begun by then. In the end, as the {@link FinalReads} find it, each
- * node has the sum of all acknowledged additions and of any of those of unknown outcome.
+ * Checks that every node eventually has the sum of all additions. The counter begins at 0, and
+ * additions may be negative. A read may be stale, but must be between the sums of the negative and
+ * of the positive additions invoked by then. The {@link FinalReads} must find on each node the sum
+ * of all acknowledged additions, plus any subset of the additions of unknown outcome.
  */
 final class EventualCounterCheck {
-  private static final List<String> KNOWN = List.of("add", "read", FinalReads.READ_ALL);
+  private static final List<String> OPERATIONS = List.of("add", "read", FinalReads.READ_ALL);
 
-  private final ObjectHistory part;
-  private final CheckFindings tally;
-  private long certain;
-  private long most;
-  private long least;
+  private final ObjectHistory history;
+  private final CheckFindings findings;
+  private long acknowledgedSum;
+  private long upperBound;
+  private long lowerBound;
 
   /** The additions of unknown outcome. */
-  private final SubsetSums doubtful = new SubsetSums();
+  private final SubsetSums unknownSums = new SubsetSums();
 
-  private EventualCounterCheck(ObjectHistory part) {
-    this.part = part;
-    this.tally = new CheckFindings(part);
+  private EventualCounterCheck(ObjectHistory history) {
+    this.history = history;
+    this.findings = new CheckFindings(history);
   }
 
-  static CheckFindings of(ObjectHistory part) {
-    EventualCounterCheck counter = new EventualCounterCheck(part);
-    part.each("eventual-counter", KNOWN, counter::addInTheEnd);
+  static CheckFindings of(ObjectHistory history) {
+    EventualCounterCheck counter = new EventualCounterCheck(history);
+    history.validateEach("eventual-counter", OPERATIONS, counter::addToFinalSum);
 
-    for (int event : part.events()) {
+    for (int event : history.events()) {
       int operation = event >> 1;
-      boolean ends = (event & 1) == 1;
-      if (part.f(operation).equals("add")) {
-        counter.begin(operation, ends);
-      } else if (ends && part.isOk(operation)) {
-        counter.withinBounds(operation);
+      boolean isCompletion = (event & 1) == 1;
+      if (history.f(operation).equals("add")) {
+        counter.widenBounds(operation, isCompletion);
+      } else if (isCompletion && history.isOk(operation)) {
+        counter.checkBounds(operation);
       }
     }
-    counter.inTheEnd(FinalReads.of(part));
-    return counter.tally;
+    counter.checkFinalReads(FinalReads.of(history));
+    return counter.findings;
   }
 
-  private long added(int operation) {
-    return Counter.added(part.f(operation), part.argument(operation)).orElseThrow();
+  private long delta(int operation) {
+    return Counter.added(history.f(operation), history.argument(operation)).orElseThrow();
   }
 
-  private void addInTheEnd(int operation) {
-    if (!part.f(operation).equals("add") || part.isFailed(operation)) {
+  private void addToFinalSum(int operation) {
+    if (!history.f(operation).equals("add") || history.isFailed(operation)) {
       return;
     }
-    long change = added(operation);
-    if (part.isOk(operation)) {
-      certain = Math.addExact(certain, change);
+    long change = delta(operation);
+    if (history.isOk(operation)) {
+      acknowledgedSum = Math.addExact(acknowledgedSum, change);
     } else {
-      doubtful.add(change);
+      unknownSums.add(change);
     }
   }
 
-  private void begin(int add, boolean ends) {
-    if (!ends && !part.isFailed(add)) {
-      most = Math.addExact(most, Math.max(0, added(add)));
-      least = Math.addExact(least, Math.min(0, added(add)));
+  private void widenBounds(int add, boolean isCompletion) {
+    if (!isCompletion && !history.isFailed(add)) {
+      upperBound = Math.addExact(upperBound, Math.max(0, delta(add)));
+      lowerBound = Math.addExact(lowerBound, Math.min(0, delta(add)));
     }
   }
 
-  private void withinBounds(int read) {
-    if (part.f(read).equals(FinalReads.READ_ALL)) {
+  private void checkBounds(int read) {
+    if (history.f(read).equals(FinalReads.READ_ALL)) {
       return;
     }
-    long found = CounterCheck.count(part, read, part.result(read));
-    if (found < least || found > most) {
-      tally.wrong(
+    long found = CounterCheck.counterValue(history, read, history.result(read));
+    if (found < lowerBound || found > upperBound) {
+      findings.addViolation(
           Reason.of("%s found %,d, but the additions begun by then sum up to between %,d and %,d.")
-              .formatted(part.describe(read), found, least, most),
+              .formatted(history.describe(read), found, lowerBound, upperBound),
           read);
     }
   }
 
-  private void inTheEnd(List<FinalReads.Held> last) {
-    if (last.isEmpty()) {
-      tally.unsure("Not checked: no final read of all nodes completed.");
+  private void checkFinalReads(List<FinalReads.FinalValue> finalValues) {
+    if (finalValues.isEmpty()) {
+      findings.addDoubt("Not checked: no final read of all nodes completed.");
       return;
     }
-    for (FinalReads.Held held : last) {
-      long found = CounterCheck.count(part, held.read(), held.value());
-      Optional<Boolean> isPossible = doubtful.contains(Math.subtractExact(found, certain));
+    for (FinalReads.FinalValue finalValue : finalValues) {
+      long found = CounterCheck.counterValue(history, finalValue.read(), finalValue.value());
+      Optional<Boolean> isPossible =
+          unknownSums.contains(Math.subtractExact(found, acknowledgedSum));
       if (isPossible.isEmpty()) {
-        tally.unsure("Not checked: too many large additions have an unknown outcome.");
+        findings.addDoubt("Not checked: too many large additions have an unknown outcome.");
       } else if (!isPossible.get()) {
-        tally.wrong(
+        findings.addViolation(
             Reason.of("%s has %,d in the end, but the acknowledged additions sum up to %,d%s.")
-                .formatted(held.node(), found, certain, inDoubt()),
-            held.read());
+                .formatted(finalValue.node(), found, acknowledgedSum, describeUnknownRange()),
+            finalValue.read());
       }
     }
   }
 
-  private String inDoubt() {
-    return doubtful.least() == doubtful.most()
+  private String describeUnknownRange() {
+    return unknownSums.minSum() == unknownSums.maxSum()
         ? ""
         : ", and with those of unknown outcome to between %,d and %,d"
-            .formatted(certain + doubtful.least(), certain + doubtful.most());
+            .formatted(
+                acknowledgedSum + unknownSums.minSum(), acknowledgedSum + unknownSums.maxSum());
   }
 }

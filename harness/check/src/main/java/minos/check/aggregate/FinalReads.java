@@ -17,7 +17,7 @@ public final class FinalReads {
   static final String READ_ALL = "read-all";
 
   /** The field with which Jepsen marks the operations at the end of a test. */
-  public static final String MARK = "final?";
+  public static final String FINAL_FIELD = "final?";
 
   /**
    * Maelstrom waits 10 s for the nodes to converge; it does not mark the reads of every workload.
@@ -29,43 +29,52 @@ public final class FinalReads {
   /**
    * The value that a final read found on one node.
    *
-   * @param node its name, or words for it
+   * @param node the name or a description of the node
    */
-  record Held(int read, String node, @Nullable Object value) {}
+  record FinalValue(int read, String node, @Nullable Object value) {}
 
   /** What the final reads found; empty if none of them completed. */
-  static List<Held> of(ObjectHistory part) {
-    List<Held> held = new ArrayList<>();
-    if (part.has(READ_ALL)) {
-      part.named(READ_ALL).filter(part::isOk).max().ifPresent(read -> addNodes(part, read, held));
-      return held;
+  static List<FinalValue> of(ObjectHistory history) {
+    List<FinalValue> finalValues = new ArrayList<>();
+    if (history.has(READ_ALL)) {
+      history
+          .named(READ_ALL)
+          .filter(history::isOk)
+          .max()
+          .ifPresent(read -> addNodes(history, read, finalValues));
+      return finalValues;
     }
     int[] marked =
-        part.named("read").filter(read -> Boolean.TRUE.equals(part.field(read, MARK))).toArray();
-    Arrays.stream(marked.length > 0 ? marked : afterPause(part))
-        .filter(part::isOk)
+        history
+            .named("read")
+            .filter(read -> Boolean.TRUE.equals(history.field(read, FINAL_FIELD)))
+            .toArray();
+    Arrays.stream(marked.length > 0 ? marked : afterPause(history))
+        .filter(history::isOk)
         .forEach(read ->
-            held.add(
-                new Held(
+            finalValues.add(
+                new FinalValue(
                     read,
-                    "The node of process " + part.columns().process(read),
-                    part.result(read))));
-    return held;
+                    "The node of process " + history.columns().process(read),
+                    history.result(read))));
+    return finalValues;
   }
 
-  private static void addNodes(ObjectHistory part, int read, List<Held> held) {
-    if (!(part.result(read) instanceof Map<?, ?> byNode)) {
-      throw part.wrong(read, READ_ALL + " returns a map of nodes, not " + part.result(read));
+  private static void addNodes(ObjectHistory history, int read, List<FinalValue> finalValues) {
+    if (!(history.result(read) instanceof Map<?, ?> byNode)) {
+      throw history.badInput(
+          read, READ_ALL + " returns a map of nodes, not " + history.result(read));
     }
-    byNode.forEach((node, value) -> held.add(new Held(read, String.valueOf(node), value)));
+    byNode.forEach(
+        (node, value) -> finalValues.add(new FinalValue(read, String.valueOf(node), value)));
   }
 
   /** The operations after the last long pause, if all of them are reads. */
-  private static int[] afterPause(ObjectHistory part) {
-    Columns columns = part.columns();
-    for (int read = columns.size() - 1; read > 0 && part.f(read).equals("read"); read--) {
-      int begin = part.invoked(read);
-      if (columns.time(begin) - columns.time(begin - 1) >= PAUSE_NANOS) {
+  private static int[] afterPause(ObjectHistory history) {
+    Columns columns = history.columns();
+    for (int read = columns.size() - 1; read > 0 && history.f(read).equals("read"); read--) {
+      int invocation = history.invoked(read);
+      if (columns.time(invocation) - columns.time(invocation - 1) >= PAUSE_NANOS) {
         return IntStream.range(read, columns.size()).toArray();
       }
     }

@@ -21,19 +21,19 @@ import org.jspecify.annotations.Nullable;
  * <p>With reads sorted by the number of writes they saw, only neighbours have to be compared.
  */
 final class LongForkCheck {
-  private static final List<String> KNOWN = List.of("read", "write", "txn");
+  private static final List<String> OPERATIONS = List.of("read", "write", "txn");
   private static final List<String> STEPS = List.of("r", "w", "read", "write");
 
-  private final ObjectHistory part;
-  private final CheckFindings tally;
+  private final ObjectHistory history;
+  private final CheckFindings findings;
   private final Map<Object, Write> writes = new HashMap<>();
 
   /** The reads, grouped by their keys. */
   private final Map<Set<Object>, List<Read>> groups = new LinkedHashMap<>();
 
-  private LongForkCheck(ObjectHistory part, boolean strict) {
-    this.part = part;
-    this.tally = new CheckFindings(part, strict);
+  private LongForkCheck(ObjectHistory history, boolean strict) {
+    this.history = history;
+    this.findings = new CheckFindings(history, strict);
   }
 
   private record Step(boolean reads, Object key, @Nullable Object value) {}
@@ -41,6 +41,8 @@ final class LongForkCheck {
   private record Write(int operation, @Nullable Object value) {}
 
   /**
+   * A successful read of several keys.
+   *
    * @param found values by key, where the read saw a write
    */
   private record Read(int operation, Map<Object, Object> found) {
@@ -50,33 +52,35 @@ final class LongForkCheck {
   }
 
   /**
+   * Checks a history for long forks.
+   *
    * @param strict whether only written values may be read
    */
-  static CheckFindings of(ObjectHistory part, boolean strict) {
-    LongForkCheck fork = new LongForkCheck(part, strict);
-    part.each("long-fork", KNOWN, fork::write);
-    part.operations().filter(part::isOk).forEach(fork::read);
-    fork.judge();
-    return fork.tally;
+  static CheckFindings of(ObjectHistory history, boolean strict) {
+    LongForkCheck fork = new LongForkCheck(history, strict);
+    history.validateEach("long-fork", OPERATIONS, fork::collectWrite);
+    history.operations().filter(history::isOk).forEach(fork::collectRead);
+    fork.checkReads();
+    return fork.findings;
   }
 
-  private void write(int operation) {
-    List<Step> steps = steps(operation, part.argument(operation));
+  private void collectWrite(int operation) {
+    List<Step> steps = steps(operation, history.argument(operation));
     if (steps.size() != 1 || steps.getFirst().reads()) {
       return;
     }
     Step write = steps.getFirst();
     Write before = writes.putIfAbsent(write.key(), new Write(operation, write.value()));
     if (before != null) {
-      throw part.wrong(
+      throw history.badInput(
           operation,
           "key %s is written again after %s; write each key only once"
-              .formatted(write.key(), part.describe(before.operation())));
+              .formatted(write.key(), history.describe(before.operation())));
     }
   }
 
-  private void read(int operation) {
-    List<Step> steps = steps(operation, part.result(operation));
+  private void collectRead(int operation) {
+    List<Step> steps = steps(operation, history.result(operation));
     if (steps.isEmpty() || !steps.stream().allMatch(Step::reads)) {
       return;
     }
@@ -92,15 +96,15 @@ final class LongForkCheck {
         .filter(step -> !isWritten(step.getKey(), step.getValue()))
         .findFirst()
         .ifPresent(step ->
-            tally.finding(
+            findings.addStrictViolation(
                 Reason.of("%s read %s as %s, which nobody wrote.")
-                    .formatted(part.describe(operation), step.getKey(), step.getValue()),
+                    .formatted(history.describe(operation), step.getKey(), step.getValue()),
                 operation));
   }
 
   private boolean isWritten(Object key, Object value) {
     Write write = writes.get(key);
-    return write != null && !part.isFailed(write.operation()) && value.equals(write.value());
+    return write != null && !history.isFailed(write.operation()) && value.equals(write.value());
   }
 
   private List<Step> steps(int operation, @Nullable Object value) {
@@ -108,7 +112,7 @@ final class LongForkCheck {
       return List.of();
     }
     if (!(value instanceof List<?> list)) {
-      throw part.wrong(
+      throw history.badInput(
           operation, "long-fork takes a list of [\"r\", key, found] and [\"w\", key, value]");
     }
     List<Step> steps = new ArrayList<>();
@@ -117,7 +121,7 @@ final class LongForkCheck {
           || step.size() != 3
           || !STEPS.contains(String.valueOf(step.get(0)))
           || step.get(1) == null) {
-        throw part.wrong(
+        throw history.badInput(
             operation, "a txn has [\"r\", key, found] and [\"w\", key, value], not " + one);
       }
       steps.add(new Step(String.valueOf(step.get(0)).startsWith("r"), step.get(1), step.get(2)));
@@ -125,21 +129,21 @@ final class LongForkCheck {
     return steps;
   }
 
-  private void judge() {
+  private void checkReads() {
     List<Integer> sizes = groups.keySet().stream().map(Set::size).distinct().sorted().toList();
     if (sizes.isEmpty()) {
-      tally.unsure("Not checked: no read completed.");
+      findings.addDoubt("Not checked: no read completed.");
     } else if (sizes.size() > 1) {
-      tally.unsure(
+      findings.addDoubt(
           "Not checked: some reads have %d keys and some %d, but all must have the same number."
               .formatted(sizes.getFirst(), sizes.getLast()));
     } else {
-      groups.values().forEach(this::judge);
+      groups.values().forEach(this::checkReads);
     }
   }
 
-  private void judge(List<Read> reads) {
-    oneValueEach(reads);
+  private void checkReads(List<Read> reads) {
+    checkOneValuePerKey(reads);
     List<Read> sorted = new ArrayList<>(reads);
     sorted.sort(Comparator.comparingInt(read -> read.seen().size()));
     for (int at = 1; at < sorted.size(); at++) {
@@ -148,13 +152,13 @@ final class LongForkCheck {
       if (!more.seen().containsAll(fewer.seen())) {
         int first = Math.min(fewer.operation(), more.operation());
         int second = Math.max(fewer.operation(), more.operation());
-        tally.wrong(
+        findings.addViolation(
             Reason.of("%s saw the write of %s but not that of %s; %s saw them the other way round.")
                 .formatted(
-                    part.describe(more.operation()),
-                    only(more, fewer),
-                    only(fewer, more),
-                    part.describe(fewer.operation())),
+                    history.describe(more.operation()),
+                    keySeenOnlyBy(more, fewer),
+                    keySeenOnlyBy(fewer, more),
+                    history.describe(fewer.operation())),
             second,
             first);
         return;
@@ -166,19 +170,19 @@ final class LongForkCheck {
    * Notes that the check is incomplete if reads found two values of a key, since their order is
    * unknown.
    */
-  private void oneValueEach(List<Read> reads) {
+  private void checkOneValuePerKey(List<Read> reads) {
     Map<Object, Read> first = new HashMap<>();
     for (Read read : reads) {
       for (Object key : read.seen()) {
         Read before = first.putIfAbsent(key, read);
         if (before != null && !Objects.equals(before.found().get(key), read.found().get(key))) {
-          tally.unsure(
+          findings.addDoubt(
               Reason.of("%s read %s as %s, but %s read it as %s; write each key only once.")
                   .formatted(
-                      part.describe(before.operation()),
+                      history.describe(before.operation()),
                       key,
                       before.found().get(key),
-                      part.describe(read.operation()),
+                      history.describe(read.operation()),
                       read.found().get(key)));
           return;
         }
@@ -186,7 +190,7 @@ final class LongForkCheck {
     }
   }
 
-  private static Object only(Read one, Read other) {
+  private static Object keySeenOnlyBy(Read one, Read other) {
     return one.seen().stream()
         .filter(key -> !other.seen().contains(key))
         .min(Comparator.comparing(String::valueOf))

@@ -15,7 +15,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * The events of one object, or of the whole history as one object.
  *
- * @param events twice the operation, plus one for its end
+ * @param events {@code 2 * operation} for an invocation, and {@code 2 * operation + 1} for a
+ *     completion
  */
 @SuppressWarnings("ArrayRecordComponent") // internal to the checkers, never compared
 public record ObjectHistory(Columns columns, int[] events) {
@@ -32,7 +33,7 @@ public record ObjectHistory(Columns columns, int[] events) {
         .toList();
   }
 
-  /** Returns the whole history as the part of a single object. */
+  /** Treats the whole history as the history of a single object. */
   static ObjectHistory whole(Columns columns) {
     return new ObjectHistory(
         columns, IntStream.range(0, columns.events()).map(columns::event).toArray());
@@ -52,7 +53,7 @@ public record ObjectHistory(Columns columns, int[] events) {
     return named(f).findAny().isPresent();
   }
 
-  /** For each element, the first {@code write} of it that did not fail, or else the last one. */
+  /** For each element, its first {@code write} that did not fail, or its last if all failed. */
   public Map<Object, Integer> writes() {
     Map<Object, Integer> writes = new HashMap<>();
     named("write")
@@ -62,7 +63,7 @@ public record ObjectHistory(Columns columns, int[] events) {
   }
 
   /** The successful operations with this name, in the order in which they ended. */
-  public List<Integer> okByEnd(String f) {
+  public List<Integer> okByCompletion(String f) {
     return Arrays.stream(events)
         .filter(event -> (event & 1) == 1)
         .map(event -> event >> 1)
@@ -101,7 +102,7 @@ public record ObjectHistory(Columns columns, int[] events) {
     return columns.values().get(columns.result(operation));
   }
 
-  /** A further field of the completion, or else of the invocation; null if neither has it. */
+  /** An extra field of the completion, or else of the invocation; null if both lack the field. */
   public @Nullable Object field(int operation, String name) {
     Object atEnd =
         hasEnded(operation) ? columns.furtherFields(completed(operation)).get(name) : null;
@@ -116,8 +117,8 @@ public record ObjectHistory(Columns columns, int[] events) {
     return columns.completed(operation);
   }
 
-  /** Of two operations that have ended, the one that ended first. */
-  int earlierEnd(int one, int other) {
+  /** Returns whichever of two completed operations completed first. */
+  int firstCompleted(int one, int other) {
     return completed(one) <= completed(other) ? one : other;
   }
 
@@ -131,23 +132,24 @@ public record ObjectHistory(Columns columns, int[] events) {
   }
 
   /**
-   * Calls a function for each operation.
+   * Validates the name of each operation, and calls a function for it.
    *
-   * @throws IllegalArgumentException if the check does not know the name of one
+   * @throws IllegalArgumentException if the check does not support an operation
    */
-  public void each(String check, List<String> known, Consumer<Integer> each) {
+  public void validateEach(String check, List<String> supported, Consumer<Integer> action) {
     operations()
         .forEach(operation -> {
-          if (!known.contains(f(operation))) {
-            throw wrong(
+          if (!supported.contains(f(operation))) {
+            throw badInput(
                 operation,
-                "%s supports %s, not %s".formatted(check, String.join(", ", known), f(operation)));
+                "%s supports %s, not %s"
+                    .formatted(check, String.join(", ", supported), f(operation)));
           }
-          each.accept(operation);
+          action.accept(operation);
         });
   }
 
-  public IllegalArgumentException wrong(int operation, String why) {
+  public IllegalArgumentException badInput(int operation, String why) {
     return new IllegalArgumentException(
         "at index %d, %s".formatted(columns.operation(operation).invocation().index(), why));
   }
@@ -156,17 +158,18 @@ public record ObjectHistory(Columns columns, int[] events) {
   public Object element(int operation) {
     Object element = argument(operation);
     if (element == null) {
-      throw wrong(operation, f(operation) + " takes a value, not nil");
+      throw badInput(operation, f(operation) + " takes a value, not nil");
     }
     return element;
   }
 
   /** The list that an operation returned; empty if it returned nil. */
-  public Optional<List<?>> list(int operation) {
+  public Optional<List<?>> resultList(int operation) {
     return switch (result(operation)) {
       case null -> Optional.empty();
       case List<?> list -> Optional.of(list);
-      case Object other -> throw wrong(operation, f(operation) + " returns a list, not " + other);
+      case Object other ->
+          throw badInput(operation, f(operation) + " returns a list, not " + other);
     };
   }
 
@@ -174,7 +177,7 @@ public record ObjectHistory(Columns columns, int[] events) {
    * Formats a number of elements with the first few of them, such as {@code 3 elements (4, 17,
    * 21)}.
    */
-  public static String some(List<?> elements) {
+  public static String summarize(List<?> elements) {
     String shown =
         String.join(", ", elements.stream().limit(SHOWN_MAX).map(String::valueOf).toList());
     return "%,d %s (%s%s)"

@@ -15,25 +15,26 @@ final class OutcomeChecks {
   /**
    * Runs Jepsen's check {@code stats}: each kind of operation must have succeeded at least once.
    */
-  static CheckFindings stats(ObjectHistory part) {
+  static CheckFindings stats(ObjectHistory history) {
     Map<String, List<Integer>> byF =
-        part.operations()
-            .filter(part::hasEnded)
+        history
+            .operations()
+            .filter(history::hasEnded)
             .boxed()
-            .collect(Collectors.groupingBy(part::f, TreeMap::new, Collectors.toList()));
-    CheckFindings tally = new CheckFindings(part);
+            .collect(Collectors.groupingBy(history::f, TreeMap::new, Collectors.toList()));
+    CheckFindings findings = new CheckFindings(history);
     if (byF.isEmpty()) {
-      tally.unsure("Not checked: no operation ended.");
+      findings.addDoubt("Not checked: no operation ended.");
     }
     byF.forEach((f, ended) -> {
-      if (ended.stream().noneMatch(part::isOk)) {
-        long failed = ended.stream().filter(part::isFailed).count();
-        tally.wrong(
+      if (ended.stream().noneMatch(history::isOk)) {
+        long failed = ended.stream().filter(history::isFailed).count();
+        findings.addViolation(
             "No %s succeeded: %,d failed, and %,d have an unknown outcome."
                 .formatted(f, failed, ended.size() - failed));
       }
     });
-    return tally;
+    return findings;
   }
 
   /**
@@ -43,28 +44,29 @@ final class OutcomeChecks {
    * @param strict whether they make the verdict unknown, since a client that did not expect an
    *     exception may have recorded a wrong outcome
    */
-  static CheckFindings exceptions(ObjectHistory part, boolean strict) {
+  static CheckFindings exceptions(ObjectHistory history, boolean strict) {
     Map<String, List<Integer>> byType = new TreeMap<>();
-    for (int operation : part.operations().filter(part::hasEnded).toArray()) {
-      Object exception = part.columns().furtherFields(part.completed(operation)).get("exception");
+    for (int operation : history.operations().filter(history::hasEnded).toArray()) {
+      Object exception =
+          history.columns().furtherFields(history.completed(operation)).get("exception");
       if (exception != null) {
         byType.computeIfAbsent(type(exception), none -> new ArrayList<>()).add(operation);
       }
     }
-    CheckFindings tally = new CheckFindings(part);
+    CheckFindings findings = new CheckFindings(history);
     byType.forEach((type, thrown) -> {
       int count = thrown.size();
       Reason sentence =
           Reason.of("Clients threw %s %,d %s, first in %s.")
               .formatted(
-                  type, count, count == 1 ? "time" : "times", part.describe(thrown.getFirst()));
+                  type, count, count == 1 ? "time" : "times", history.describe(thrown.getFirst()));
       if (strict) {
-        tally.unsure(sentence);
+        findings.addDoubt(sentence);
       } else {
-        tally.note(sentence);
+        findings.addNote(sentence);
       }
     });
-    return tally;
+    return findings;
   }
 
   /** The class name, from Clojure's {@code {"via": [{"type": ...}, ...]}} or from a string. */

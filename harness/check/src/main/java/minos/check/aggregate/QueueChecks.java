@@ -16,31 +16,31 @@ import org.jspecify.annotations.Nullable;
  * returned nil found the queue empty.
  */
 final class QueueChecks {
-  private static final List<String> KNOWN = List.of("enqueue", "dequeue", "drain");
+  private static final List<String> OPERATIONS = List.of("enqueue", "dequeue", "drain");
   private static final int NEVER = -1;
 
-  private final ObjectHistory part;
-  private final boolean total;
-  private final CheckFindings tally;
+  private final ObjectHistory history;
+  private final boolean isTotalQueue;
+  private final CheckFindings findings;
 
   /** For each element that somebody tried to enqueue, whether all attempts failed. */
   private final Map<Object, Boolean> onlyFailed = new HashMap<>();
 
   /** How often {@code queue} still allows each element to be dequeued; failed enqueues count. */
-  private final Map<Object, Integer> tried = new HashMap<>();
+  private final Map<Object, Integer> allowedDequeues = new HashMap<>();
 
   /** How often each element can still be dequeued from a correct queue. */
-  private final Map<Object, Integer> inside = new HashMap<>();
+  private final Map<Object, Integer> queuedCounts = new HashMap<>();
 
-  private boolean tookAny;
+  private boolean anyDequeueSucceeded;
 
   /** Whether an element counts as lost only if nothing else explains it, unlike in Jepsen. */
   private boolean needsProof;
 
-  private QueueChecks(ObjectHistory part, boolean total, boolean strict) {
-    this.part = part;
-    this.total = total;
-    this.tally = new CheckFindings(part, strict);
+  private QueueChecks(ObjectHistory history, boolean isTotalQueue, boolean strict) {
+    this.history = history;
+    this.isTotalQueue = isTotalQueue;
+    this.findings = new CheckFindings(history, strict);
   }
 
   /**
@@ -49,13 +49,13 @@ final class QueueChecks {
    *
    * @param strict whether failed enqueues do not count and drains are checked, too
    */
-  static CheckFindings nothingFromNowhere(ObjectHistory part, boolean strict) {
-    QueueChecks queues = new QueueChecks(part, false, strict);
-    queues.follow();
-    if (!queues.tookAny) {
-      queues.tally.unsure("Not checked: no dequeue completed.");
+  static CheckFindings checkQueue(ObjectHistory history, boolean strict) {
+    QueueChecks queues = new QueueChecks(history, false, strict);
+    queues.replayEvents();
+    if (!queues.anyDequeueSucceeded) {
+      queues.findings.addDoubt("Not checked: no dequeue completed.");
     }
-    return queues.tally;
+    return queues.findings;
   }
 
   /**
@@ -65,73 +65,76 @@ final class QueueChecks {
    * @param strict whether each element must also have been enqueued before, and not be dequeued
    *     more often
    */
-  static CheckFindings allComesOut(ObjectHistory part, boolean strict) {
-    QueueChecks queues = new QueueChecks(part, true, strict);
-    queues.follow();
-    queues.missing();
-    return queues.tally;
+  static CheckFindings checkTotalQueue(ObjectHistory history, boolean strict) {
+    QueueChecks queues = new QueueChecks(history, true, strict);
+    queues.replayEvents();
+    queues.checkForLoss();
+    return queues.findings;
   }
 
-  /** Like {@link #allComesOut}, but never accuses a correct queue. */
-  static CheckFindings atLeastOnce(ObjectHistory part) {
-    QueueChecks queues = new QueueChecks(part, true, false);
+  /** Like {@link #checkTotalQueue}, but never reports a violation for a correct queue. */
+  static CheckFindings checkAtLeastOnce(ObjectHistory history) {
+    QueueChecks queues = new QueueChecks(history, true, false);
     queues.needsProof = true;
-    queues.follow();
-    queues.missing();
-    return queues.tally;
+    queues.replayEvents();
+    queues.checkForLoss();
+    return queues.findings;
   }
 
-  private void follow() {
-    part.each(total ? "total-queue" : "queue", KNOWN, this::note);
-    for (int event : part.events()) {
+  private void replayEvents() {
+    history.validateEach(isTotalQueue ? "total-queue" : "queue", OPERATIONS, this::recordEnqueue);
+    for (int event : history.events()) {
       int operation = event >> 1;
-      boolean ends = (event & 1) == 1;
-      if (part.f(operation).equals("enqueue")) {
-        if (!ends) {
-          tried.merge(part.element(operation), 1, Integer::sum);
-          inside.merge(part.element(operation), part.isFailed(operation) ? 0 : 1, Integer::sum);
+      boolean isCompletion = (event & 1) == 1;
+      if (history.f(operation).equals("enqueue")) {
+        if (!isCompletion) {
+          allowedDequeues.merge(history.element(operation), 1, Integer::sum);
+          queuedCounts.merge(
+              history.element(operation), history.isFailed(operation) ? 0 : 1, Integer::sum);
         }
-      } else if (ends && part.isOk(operation)) {
-        taken(operation).forEach(element -> take(element, operation));
-        tookAny = true;
+      } else if (isCompletion && history.isOk(operation)) {
+        dequeuedElements(operation).forEach(element -> checkDequeue(element, operation));
+        anyDequeueSucceeded = true;
       }
     }
   }
 
-  private void note(int operation) {
-    if (part.f(operation).equals("enqueue")) {
-      onlyFailed.merge(part.element(operation), part.isFailed(operation), Boolean::logicalAnd);
+  private void recordEnqueue(int operation) {
+    if (history.f(operation).equals("enqueue")) {
+      onlyFailed.merge(
+          history.element(operation), history.isFailed(operation), Boolean::logicalAnd);
     }
   }
 
   /** The elements that a completed dequeue or drain returned. */
-  private List<?> taken(int operation) {
-    if (part.f(operation).equals("drain")) {
-      return part.list(operation).orElse(List.of());
+  private List<?> dequeuedElements(int operation) {
+    if (history.f(operation).equals("drain")) {
+      return history.resultList(operation).orElse(List.of());
     }
-    Object element = part.result(operation);
+    Object element = history.result(operation);
     return element == null ? List.of() : List.of(element);
   }
 
-  private void take(@Nullable Object element, int operation) {
-    boolean fits = removed(inside, element);
+  private void checkDequeue(@Nullable Object element, int operation) {
+    boolean wasQueued = tryDecrement(queuedCounts, element);
     boolean allowed =
-        total
+        isTotalQueue
             ? onlyFailed.containsKey(element)
-            : part.f(operation).equals("drain") || removed(tried, element);
-    if (fits) {
+            : history.f(operation).equals("drain") || tryDecrement(allowedDequeues, element);
+    if (wasQueued) {
       return;
     }
     Reason sentence =
-        Reason.of("%s returned %s, %s.").formatted(part.describe(operation), element, why(element));
+        Reason.of("%s returned %s, %s.")
+            .formatted(history.describe(operation), element, whyImpossible(element));
     if (allowed) {
-      tally.finding(sentence, operation);
+      findings.addStrictViolation(sentence, operation);
     } else {
-      tally.wrong(sentence, operation);
+      findings.addViolation(sentence, operation);
     }
   }
 
-  private static boolean removed(Map<Object, Integer> from, @Nullable Object element) {
+  private static boolean tryDecrement(Map<Object, Integer> from, @Nullable Object element) {
     Integer left = from.get(element);
     if (left == null || left == 0) {
       return false;
@@ -140,96 +143,109 @@ final class QueueChecks {
     return true;
   }
 
-  private String why(@Nullable Object element) {
+  private String whyImpossible(@Nullable Object element) {
     if (onlyFailed.getOrDefault(element, false)) {
       return "whose enqueue failed";
     }
-    return tried.containsKey(element)
+    return allowedDequeues.containsKey(element)
         ? "which had already been dequeued as often as it was enqueued"
         : "which nobody had enqueued by then";
   }
 
-  private void missing() {
+  private void checkForLoss() {
     Map<Object, Integer> balance = new HashMap<>();
-    Map<Object, Integer> lastIn = new LinkedHashMap<>();
-    int empty = NEVER;
-    int inDoubt = 0;
+    Map<Object, Integer> lastEnqueue = new LinkedHashMap<>();
+    int lastEmptyAt = NEVER;
+    int unknownDequeues = 0;
     boolean crashedDrain = false;
-    for (int operation : part.operations().toArray()) {
-      boolean ok = part.isOk(operation);
-      if (part.f(operation).equals("enqueue")) {
+    for (int operation : history.operations().toArray()) {
+      boolean ok = history.isOk(operation);
+      if (history.f(operation).equals("enqueue")) {
         if (ok) {
-          balance.merge(part.element(operation), 1, Integer::sum);
-          lastIn.merge(part.element(operation), operation, this::laterEnd);
+          balance.merge(history.element(operation), 1, Integer::sum);
+          lastEnqueue.merge(history.element(operation), operation, this::lastCompleted);
         }
         continue;
       }
       if (ok) {
-        taken(operation).forEach(element -> balance.merge(element, -1, Integer::sum));
+        dequeuedElements(operation).forEach(element -> balance.merge(element, -1, Integer::sum));
       }
-      inDoubt += part.isUnknown(operation) ? 1 : 0;
+      unknownDequeues += history.isUnknown(operation) ? 1 : 0;
       crashedDrain |=
-          part.f(operation).equals("drain")
-              && part.isUnknown(operation)
-              && part.hasEnded(operation);
-      empty = foundEmpty(operation) ? Math.max(empty, part.invoked(operation)) : empty;
+          history.f(operation).equals("drain")
+              && history.isUnknown(operation)
+              && history.hasEnded(operation);
+      lastEmptyAt =
+          foundEmpty(operation) ? Math.max(lastEmptyAt, history.invoked(operation)) : lastEmptyAt;
     }
     List<Object> lost = new ArrayList<>();
-    for (Object element : lastIn.keySet()) {
+    for (Object element : lastEnqueue.keySet()) {
       lost.addAll(Collections.nCopies(Math.max(0, balance.getOrDefault(element, 0)), element));
     }
     if (crashedDrain) {
-      tally.unsure("A drain has an unknown outcome, so it is unknown which elements it took.");
+      findings.addDoubt("A drain has an unknown outcome, so it is unknown which elements it took.");
     } else if (needsProof && !lost.isEmpty()) {
-      int end = empty;
+      int end = lastEmptyAt;
       List<Object> gone =
           lost.stream()
-              .filter(element -> part.completed(Objects.requireNonNull(lastIn.get(element))) < end)
+              .filter(element ->
+                  history.completed(Objects.requireNonNull(lastEnqueue.get(element))) < end)
               .toList();
-      if (gone.size() > inDoubt) {
-        lost(gone, Objects.requireNonNull(lastIn.get(gone.getFirst())), empty, inDoubt);
+      if (gone.size() > unknownDequeues) {
+        reportLost(
+            gone,
+            Objects.requireNonNull(lastEnqueue.get(gone.getFirst())),
+            lastEmptyAt,
+            unknownDequeues);
       } else if (!gone.isEmpty()) {
-        tally.unsure(
+        findings.addDoubt(
             "Never dequeued: %s. Dequeues of unknown outcome (%,d) may have taken them; let the client say 'fail' where it knows."
-                .formatted(ObjectHistory.some(gone), inDoubt));
+                .formatted(ObjectHistory.summarize(gone), unknownDequeues));
       } else {
-        tally.unsure(
+        findings.addDoubt(
             "Not checked: the queue was not drained, and may still have "
-                + ObjectHistory.some(lost)
+                + ObjectHistory.summarize(lost)
                 + ".");
       }
     } else if (!lost.isEmpty()) {
-      lost(lost, Objects.requireNonNull(lastIn.get(lost.getFirst())), empty, inDoubt);
-    } else if (lastIn.isEmpty() && !tookAny) {
-      tally.unsure("Not checked: no enqueue was acknowledged, and no dequeue completed.");
+      reportLost(
+          lost,
+          Objects.requireNonNull(lastEnqueue.get(lost.getFirst())),
+          lastEmptyAt,
+          unknownDequeues);
+    } else if (lastEnqueue.isEmpty() && !anyDequeueSucceeded) {
+      findings.addDoubt("Not checked: no enqueue was acknowledged, and no dequeue completed.");
     }
   }
 
-  private int laterEnd(int one, int other) {
-    return part.completed(one) > part.completed(other) ? one : other;
+  private int lastCompleted(int one, int other) {
+    return history.completed(one) > history.completed(other) ? one : other;
   }
 
   /** Whether the operation may have found the queue empty. */
   private boolean foundEmpty(int operation) {
-    return (part.isFailed(operation) && !needsProof)
-        || (part.isOk(operation)
-            && (part.f(operation).equals("drain") || part.result(operation) == null));
+    return (history.isFailed(operation) && !needsProof)
+        || (history.isOk(operation)
+            && (history.f(operation).equals("drain") || history.result(operation) == null));
   }
 
   /**
-   * @param empty when the last operation began that may have found the queue empty
-   * @param inDoubt number of dequeues of unknown outcome
+   * Reports elements that were never dequeued.
+   *
+   * @param lastEmptyAt the invocation of the last operation that may have found the queue empty
+   * @param unknownDequeues number of dequeues of unknown outcome
    */
-  private void lost(List<Object> lost, int witness, int empty, int inDoubt) {
+  private void reportLost(List<Object> lost, int witness, int lastEmptyAt, int unknownDequeues) {
     String hint =
-        part.completed(witness) > empty
+        history.completed(witness) > lastEmptyAt
             ? " It may still be in the queue: end the test by draining it."
-            : inDoubt > 0
-                ? " Dequeues of unknown outcome (%,d) may have taken some.".formatted(inDoubt)
+            : unknownDequeues > 0
+                ? " Dequeues of unknown outcome (%,d) may have taken some."
+                    .formatted(unknownDequeues)
                 : "";
-    tally.wrong(
+    findings.addViolation(
         Reason.of("Never dequeued: %s. The first was enqueued by %s.%s")
-            .formatted(ObjectHistory.some(lost), part.describe(witness), hint),
+            .formatted(ObjectHistory.summarize(lost), history.describe(witness), hint),
         witness);
   }
 }

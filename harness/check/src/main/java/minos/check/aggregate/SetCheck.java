@@ -12,63 +12,67 @@ import minos.check.proof.Reason;
  * element that nobody tried to add. A failed addition counts as tried.
  */
 final class SetCheck {
-  private static final List<String> KNOWN = List.of("add", "read");
+  private static final List<String> OPERATIONS = List.of("add", "read");
 
-  private final ObjectHistory part;
-  private final AddOperationFinder added;
-  private final CheckFindings tally;
+  private final ObjectHistory history;
+  private final AddOperationFinder additions;
+  private final CheckFindings findings;
 
-  private SetCheck(ObjectHistory part, boolean strict) {
-    this.part = part;
-    this.added = new AddOperationFinder(part);
-    this.tally = new CheckFindings(part, strict);
+  private SetCheck(ObjectHistory history, boolean strict) {
+    this.history = history;
+    this.additions = new AddOperationFinder(history);
+    this.findings = new CheckFindings(history, strict);
   }
 
   /**
-   * @param strict whether every read is checked against the additions by then
+   * Checks the history of a set.
+   *
+   * @param strict whether every read is checked against the additions made by then
    */
-  static CheckFindings of(ObjectHistory part, boolean strict) {
-    part.each("set", KNOWN, operation -> {});
-    SetCheck set = new SetCheck(part, strict);
-    part.named("add").forEach(set.added::add);
-    List<Integer> reads = set.tally.requireReads();
+  static CheckFindings of(ObjectHistory history, boolean strict) {
+    history.validateEach("set", OPERATIONS, operation -> {});
+    SetCheck set = new SetCheck(history, strict);
+    history.named("add").forEach(set.additions::add);
+    List<Integer> reads = set.findings.requireReads();
     if (!reads.isEmpty()) {
-      set.judge(reads);
+      set.checkReads(reads);
     }
-    return set.tally;
+    return set.findings;
   }
 
-  private void judge(List<Integer> reads) {
+  private void checkReads(List<Integer> reads) {
     int last = reads.getLast();
-    if (part.list(last).isEmpty()) {
-      tally.unsure(
-          Reason.of("Not checked: the last read, %s, found nil.").formatted(part.describe(last)));
+    if (history.resultList(last).isEmpty()) {
+      findings.addDoubt(
+          Reason.of("Not checked: the last read, %s, found nil.")
+              .formatted(history.describe(last)));
       return;
     }
-    Set<Object> found = new HashSet<>(part.list(last).get());
-    lost(last, found);
-    boolean unexpected = unexpected(last, found);
+    Set<Object> found = new HashSet<>(history.resultList(last).get());
+    reportLost(last, found);
+    boolean unexpected = reportUnexpected(last, found);
     for (int read : unexpected ? reads.subList(0, reads.size() - 1) : reads) {
-      added.refuse(read, part.list(read).orElse(List.of()), tally);
+      additions.checkRead(read, history.resultList(read).orElse(List.of()), findings);
     }
   }
 
-  private void lost(int read, Set<Object> found) {
-    Map<Object, Integer> lost = added.acknowledged();
+  private void reportLost(int read, Set<Object> found) {
+    Map<Object, Integer> lost = additions.acknowledged();
     lost.keySet().removeAll(found);
     if (lost.isEmpty()) {
       return;
     }
     int first = lost.values().stream().min(Integer::compare).orElseThrow();
-    boolean late = lost.values().stream().allMatch(add -> part.completed(add) > part.invoked(read));
-    tally.wrong(
+    boolean late =
+        lost.values().stream().allMatch(add -> history.completed(add) > history.invoked(read));
+    findings.addViolation(
         Reason.of(
                 "Lost: %s. For example, %s was acknowledged, but the last read, %s, lacks its"
                     + " element.%s")
             .formatted(
-                ObjectHistory.some(List.copyOf(lost.keySet())),
-                part.describe(first),
-                part.describe(read),
+                ObjectHistory.summarize(List.copyOf(lost.keySet())),
+                history.describe(first),
+                history.describe(read),
                 late
                     ? " But that read began before the add was acknowledged, so the set may be"
                         + " right: end the test with a read that begins after all adds."
@@ -77,12 +81,13 @@ final class SetCheck {
         first);
   }
 
-  private boolean unexpected(int read, Set<Object> found) {
-    List<Object> unexpected = found.stream().filter(element -> !added.wasTried(element)).toList();
+  private boolean reportUnexpected(int read, Set<Object> found) {
+    List<Object> unexpected =
+        found.stream().filter(element -> !additions.wasTried(element)).toList();
     if (!unexpected.isEmpty()) {
-      tally.wrong(
+      findings.addViolation(
           Reason.of("The last read, %s, found %s that nobody tried to add.")
-              .formatted(part.describe(read), ObjectHistory.some(unexpected)),
+              .formatted(history.describe(read), ObjectHistory.summarize(unexpected)),
           read);
     }
     return !unexpected.isEmpty();

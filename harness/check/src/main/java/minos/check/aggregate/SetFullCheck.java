@@ -24,38 +24,40 @@ import minos.check.proof.Reason;
  * if the set must be linearizable. Takes near-linear time.
  */
 final class SetFullCheck {
-  private static final List<String> KNOWN = List.of("add", "broadcast", "read");
+  private static final List<String> OPERATIONS = List.of("add", "broadcast", "read");
   private static final int NEVER = -1;
 
-  private final ObjectHistory part;
+  private final ObjectHistory history;
   private final AddOperationFinder added;
-  private final CheckFindings tally;
+  private final CheckFindings findings;
   private final Map<Object, Trace> traces = new LinkedHashMap<>();
 
   /** Successful reads in order of invocation. */
   private final List<Integer> reads;
 
   /** The invocations of the successful reads, in the same order. */
-  private final int[] begins;
+  private final int[] readInvocations;
 
   /**
    * The reads by the time of their end; leaves out a read if another one both began later and ended
    * later.
    */
-  private final TreeMap<Integer, Integer> latest = new TreeMap<>();
+  private final TreeMap<Integer, Integer> readsByCompletion = new TreeMap<>();
 
   private final List<Trace> lost = new ArrayList<>();
   private final List<Trace> stale = new ArrayList<>();
   private final List<Trace> undecided = new ArrayList<>();
   private boolean anyStable;
 
-  private SetFullCheck(ObjectHistory part, boolean strict) {
-    this.part = part;
-    this.added = new AddOperationFinder(part);
-    this.tally = new CheckFindings(part, strict);
+  private SetFullCheck(ObjectHistory history, boolean strict) {
+    this.history = history;
+    this.added = new AddOperationFinder(history);
+    this.findings = new CheckFindings(history, strict);
     this.reads =
-        part.okByEnd("read").stream().sorted(Comparator.comparingInt(part::invoked)).toList();
-    this.begins = reads.stream().mapToInt(part::invoked).toArray();
+        history.okByCompletion("read").stream()
+            .sorted(Comparator.comparingInt(history::invoked))
+            .toList();
+    this.readInvocations = reads.stream().mapToInt(history::invoked).toArray();
   }
 
   /** What the operations have shown of an element since its last addition began. */
@@ -64,13 +66,13 @@ final class SetFullCheck {
     private final int added;
 
     /** The operation whose end first proves that the set contained the element. */
-    private int known = NEVER;
+    private int provenBy = NEVER;
 
-    /** Invocation of the last read that found it. */
-    private int found = NEVER;
+    /** Invocation of the last read that found the element. */
+    private int lastFoundAt = NEVER;
 
-    /** Number of reads that found it and began after it was known. */
-    private int foundAgain;
+    /** Number of reads that found the element and began after it was known. */
+    private int confirmingReads;
 
     private Trace(Object element, int added) {
       this.element = element;
@@ -79,76 +81,78 @@ final class SetFullCheck {
   }
 
   /**
+   * Checks the history of a set.
+   *
    * @param linearizable whether each read must find the elements known before it began
-   * @param strict whether every read is checked against the additions by then
+   * @param strict whether every read is checked against the additions made by then
    */
-  static CheckFindings of(ObjectHistory part, boolean linearizable, boolean strict) {
-    part.each("set-full", KNOWN, operation -> {});
-    SetFullCheck set = new SetFullCheck(part, strict);
-    for (int event : part.events()) {
-      set.event(event >> 1, (event & 1) == 1);
+  static CheckFindings of(ObjectHistory history, boolean linearizable, boolean strict) {
+    history.validateEach("set-full", OPERATIONS, operation -> {});
+    SetFullCheck set = new SetFullCheck(history, strict);
+    for (int event : history.events()) {
+      set.onEvent(event >> 1, (event & 1) == 1);
     }
-    set.reads.forEach(read -> set.added.refuse(read, set.list(read), set.tally));
-    set.latestReads();
-    set.traces.values().forEach(set::judge);
-    set.say(linearizable);
-    return set.tally;
+    set.reads.forEach(read -> set.added.checkRead(read, set.list(read), set.findings));
+    set.indexLatestReads();
+    set.traces.values().forEach(set::classify);
+    set.reportFindings(linearizable);
+    return set.findings;
   }
 
   private List<?> list(int read) {
-    return part.list(read).orElse(List.of());
+    return history.resultList(read).orElse(List.of());
   }
 
-  private void event(int operation, boolean ends) {
-    if (part.f(operation).equals("read")) {
-      if (ends && part.isOk(operation)) {
-        new HashSet<>(list(operation)).forEach(element -> found(element, operation));
+  private void onEvent(int operation, boolean isCompletion) {
+    if (history.f(operation).equals("read")) {
+      if (isCompletion && history.isOk(operation)) {
+        new HashSet<>(list(operation)).forEach(element -> markFound(element, operation));
       }
-    } else if (!ends) {
-      Object element = part.element(operation);
+    } else if (!isCompletion) {
+      Object element = history.element(operation);
       added.add(operation);
-      traces.put(element, new Trace(element, part.invoked(operation)));
-    } else if (part.isOk(operation)) {
-      known(Objects.requireNonNull(traces.get(part.element(operation))), operation);
+      traces.put(element, new Trace(element, history.invoked(operation)));
+    } else if (history.isOk(operation)) {
+      markKnown(Objects.requireNonNull(traces.get(history.element(operation))), operation);
     }
   }
 
-  private static void known(Trace trace, int operation) {
-    trace.known = trace.known == NEVER ? operation : trace.known;
+  private static void markKnown(Trace trace, int operation) {
+    trace.provenBy = trace.provenBy == NEVER ? operation : trace.provenBy;
   }
 
-  private void found(Object element, int read) {
+  private void markFound(Object element, int read) {
     Trace trace = traces.get(element);
     if (trace != null) {
-      known(trace, read);
-      trace.found = Math.max(trace.found, part.invoked(read));
-      trace.foundAgain += part.completed(trace.known) < part.invoked(read) ? 1 : 0;
+      markKnown(trace, read);
+      trace.lastFoundAt = Math.max(trace.lastFoundAt, history.invoked(read));
+      trace.confirmingReads += history.completed(trace.provenBy) < history.invoked(read) ? 1 : 0;
     }
   }
 
-  private void latestReads() {
+  private void indexLatestReads() {
     int end = NEVER;
     for (int read : reads.reversed()) {
-      if (part.completed(read) > end) {
-        end = part.completed(read);
-        latest.put(end, read);
+      if (history.completed(read) > end) {
+        end = history.completed(read);
+        readsByCompletion.put(end, read);
       }
     }
   }
 
   private Optional<Integer> lastRead(Trace trace) {
-    return Optional.ofNullable(latest.higherEntry(trace.added)).map(Map.Entry::getValue);
+    return Optional.ofNullable(readsByCompletion.higherEntry(trace.added)).map(Map.Entry::getValue);
   }
 
-  private void judge(Trace trace) {
-    if (trace.known == NEVER) {
+  private void classify(Trace trace) {
+    if (trace.provenBy == NEVER) {
       return;
     }
-    int last = lastRead(trace).map(part::invoked).orElse(NEVER);
-    int known = part.completed(trace.known);
-    if (last != NEVER && trace.found == last) {
+    int last = lastRead(trace).map(history::invoked).orElse(NEVER);
+    int known = history.completed(trace.provenBy);
+    if (last != NEVER && trace.lastFoundAt == last) {
       anyStable = true;
-      if (trace.foundAgain < begunAfter(known)) {
+      if (trace.confirmingReads < countReadsAfter(known)) {
         stale.add(trace);
       }
     } else {
@@ -157,32 +161,32 @@ final class SetFullCheck {
   }
 
   /** Number of reads that began after an event. */
-  private int begunAfter(int event) {
-    int before = -Arrays.binarySearch(begins, event) - 1;
-    return begins.length - before;
+  private int countReadsAfter(int event) {
+    int before = -Arrays.binarySearch(readInvocations, event) - 1;
+    return readInvocations.length - before;
   }
 
-  private void say(boolean linearizable) {
+  private void reportFindings(boolean linearizable) {
     if (!lost.isEmpty()) {
-      wrong("Lost", lost, lastRead(lost.getFirst()).orElseThrow());
+      reportViolation("Lost", lost, lastRead(lost.getFirst()).orElseThrow());
     } else if (!anyStable) {
-      tally.unsure(
+      findings.addDoubt(
           reads.isEmpty()
               ? "Not checked: no read completed."
               : "Not checked: no added element was found by the last read after its addition.");
     }
     if (!stale.isEmpty() && linearizable) {
-      wrong("Missing for a time", stale, missing(stale.getFirst()));
+      reportViolation("Missing for a time", stale, firstStaleRead(stale.getFirst()));
     } else if (!stale.isEmpty()) {
-      tally.note(
+      findings.addNote(
           "Missing for a time, but found in the end: %s."
-              .formatted(ObjectHistory.some(elements(stale))));
+              .formatted(ObjectHistory.summarize(elements(stale))));
       noteFinalReads();
     }
     if (!undecided.isEmpty()) {
-      tally.note(
+      findings.addNote(
           "Undecided, since no read began after they were added: %s."
-              .formatted(ObjectHistory.some(elements(undecided))));
+              .formatted(ObjectHistory.summarize(elements(undecided))));
     }
   }
 
@@ -190,22 +194,24 @@ final class SetFullCheck {
    * Only the read that began last decides here, although another node may still lack an element.
    */
   private void noteFinalReads() {
-    List<FinalReads.Held> last = part.columns().keys() == 1 ? FinalReads.of(part) : List.of();
+    List<FinalReads.FinalValue> last =
+        history.columns().keys() == 1 ? FinalReads.of(history) : List.of();
     last.stream()
-        .filter(held -> !new HashSet<Object>(list(held.read())).containsAll(elements(stale)))
+        .filter(finalValue ->
+            !new HashSet<Object>(list(finalValue.read())).containsAll(elements(stale)))
         .findFirst()
-        .ifPresent(held ->
-            tally.note(
+        .ifPresent(finalValue ->
+            findings.addNote(
                 Reason.of(
                         "A violation only with --checks broadcast: %s is a final read, and still"
                             + " lacks some.")
-                    .formatted(part.describe(held.read()))));
+                    .formatted(history.describe(finalValue.read()))));
   }
 
   /** A read that lacks the element although it was known before the read began. */
-  private int missing(Trace trace) {
+  private int firstStaleRead(Trace trace) {
     return reads.stream()
-        .filter(read -> part.invoked(read) > part.completed(trace.known))
+        .filter(read -> history.invoked(read) > history.completed(trace.provenBy))
         .filter(read -> !list(read).contains(trace.element))
         .findFirst()
         .orElseThrow();
@@ -215,17 +221,17 @@ final class SetFullCheck {
     return traces.stream().map(trace -> trace.element).toList();
   }
 
-  private void wrong(String what, List<Trace> traces, int read) {
+  private void reportViolation(String what, List<Trace> traces, int read) {
     Trace first = traces.getFirst();
-    tally.wrong(
+    findings.addViolation(
         Reason.of("%s: %s. %s was certainly there after %s, but %s did not find it.")
             .formatted(
                 what,
-                ObjectHistory.some(elements(traces)),
+                ObjectHistory.summarize(elements(traces)),
                 first.element,
-                part.describe(first.known),
-                part.describe(read)),
+                history.describe(first.provenBy),
+                history.describe(read)),
         read,
-        first.known);
+        first.provenBy);
   }
 }

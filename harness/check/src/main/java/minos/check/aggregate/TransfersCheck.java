@@ -12,49 +12,53 @@ import java.util.stream.Collectors;
 import minos.check.proof.Reason;
 
 /**
- * Checks a bank whose accounts begin at 0. The total shows transfers that were applied in part, but
- * not those that were lost or repeated as a whole. An account that only receives shows them.
+ * Checks a bank whose accounts begin at 0. The total reveals partly applied transfers. It does not
+ * reveal lost or repeated transfers, but the balance of an account that only receives does.
  */
 final class TransfersCheck {
-  /** Without real time, reads so soon after the last transfer may be stale. */
+  /** Without a real-time guarantee, reads this soon after the last transfer may be stale. */
   private static final long LAG_NANOS = 2_000_000_000L;
 
-  private final ObjectHistory part;
+  private final ObjectHistory history;
   private final BankCheck bank;
   private final CheckFindings findings;
 
-  private TransfersCheck(ObjectHistory part) {
-    this.part = part;
-    this.bank = new BankCheck(part, true, false);
+  private TransfersCheck(ObjectHistory history) {
+    this.history = history;
+    this.bank = new BankCheck(history, true, false);
     this.findings = bank.check(Optional.of(0L), (read, first) -> {});
   }
 
   /**
-   * @param inRealTime whether each read must have the transfers that ended before it began
+   * Checks a history of transfers.
+   *
+   * @param inRealTime whether each read must reflect the transfers that ended before it began
    */
-  static CheckFindings of(ObjectHistory part, boolean inRealTime) {
-    TransfersCheck check = new TransfersCheck(part);
-    List<Integer> transfers = part.named("transfer").boxed().toList();
+  static CheckFindings of(ObjectHistory history, boolean inRealTime) {
+    TransfersCheck check = new TransfersCheck(history);
+    List<Integer> transfers = history.named("transfer").boxed().toList();
     Map<Long, List<Integer>> received =
         transfers.stream()
             .collect(
                 Collectors.groupingBy(
                     it -> check.field(it, "to"), TreeMap::new, Collectors.toList()));
     transfers.forEach(it -> received.remove(check.field(it, "from")));
-    List<Integer> last =
-        part.okByEnd("read").stream()
+    List<Integer> finalReads =
+        history.okByCompletion("read").stream()
             .filter(read ->
                 transfers.isEmpty()
                     || (read > transfers.getLast()
                         && (inRealTime
-                            || check.began(read) - check.began(transfers.getLast()) >= LAG_NANOS)))
+                            || check.invocationNanos(read)
+                                    - check.invocationNanos(transfers.getLast())
+                                >= LAG_NANOS)))
             .toList();
-    if (last.isEmpty()) {
-      check.findings.unsure(
+    if (finalReads.isEmpty()) {
+      check.findings.addDoubt(
           "Not checked for lost transfers: no read completed well after the last one.");
     } else {
-      for (Map.Entry<Long, List<Integer>> its : received.entrySet()) {
-        if (!check.isRight(its.getKey(), its.getValue(), last)) {
+      for (Map.Entry<Long, List<Integer>> entry : received.entrySet()) {
+        if (!check.checkFinalBalance(entry.getKey(), entry.getValue(), finalReads)) {
           break;
         }
       }
@@ -68,10 +72,10 @@ final class TransfersCheck {
   private void checkEachRead(Set<Long> receiving) {
     Map<Long, Long> acknowledged = new TreeMap<>();
     Map<Long, Integer> latest = new TreeMap<>();
-    for (int event : part.events()) {
+    for (int event : history.events()) {
       int operation = event >> 1;
       boolean isEnd = (event & 1) == 1;
-      if (!part.isOk(operation) || isEnd == part.f(operation).equals("read")) {
+      if (!history.isOk(operation) || isEnd == history.f(operation).equals("read")) {
         continue;
       }
       if (isEnd) {
@@ -83,56 +87,63 @@ final class TransfersCheck {
         continue;
       }
       Map<Long, Long> found = balances(operation);
-      for (Map.Entry<Long, Long> least : acknowledged.entrySet()) {
-        long balance = found.getOrDefault(least.getKey(), 0L);
-        if (balance < least.getValue()) {
-          findings.wrong(
+      for (Map.Entry<Long, Long> lowerBound : acknowledged.entrySet()) {
+        long balance = found.getOrDefault(lowerBound.getKey(), 0L);
+        if (balance < lowerBound.getValue()) {
+          findings.addViolation(
               Reason.of(
                       "%s found %d in account %d, which only receives, but transfers of %d to it"
                           + " had been acknowledged before.")
-                  .formatted(part.describe(operation), balance, least.getKey(), least.getValue()),
+                  .formatted(
+                      history.describe(operation),
+                      balance,
+                      lowerBound.getKey(),
+                      lowerBound.getValue()),
               operation,
-              latest.getOrDefault(least.getKey(), operation));
+              latest.getOrDefault(lowerBound.getKey(), operation));
           return;
         }
       }
     }
   }
 
-  /** Some servers may lag behind, so the best of the last reads counts. */
-  private boolean isRight(long account, List<Integer> transfers, List<Integer> last) {
+  /** Some servers may lag behind, so the final read with the highest balance counts. */
+  private boolean checkFinalBalance(
+      long account, List<Integer> transfers, List<Integer> finalReads) {
     int read =
         Collections.max(
-            last,
+            finalReads,
             Comparator.<Integer>comparingLong(it -> balance(it, account)).thenComparing(it -> it));
     List<Integer> acknowledged =
         transfers.stream()
-            .filter(it -> part.isOk(it) && part.completed(it) < part.invoked(Collections.max(last)))
+            .filter(it ->
+                history.isOk(it)
+                    && history.completed(it) < history.invoked(Collections.max(finalReads)))
             .toList();
-    long least = sum(acknowledged);
-    long most = sum(transfers.stream().filter(it -> !part.isFailed(it)).toList());
+    long lowerBound = sum(acknowledged);
+    long upperBound = sum(transfers.stream().filter(it -> !history.isFailed(it)).toList());
     long found = balance(read, account);
-    if (found < least) {
-      findings.wrong(
+    if (found < lowerBound) {
+      findings.addViolation(
           Reason.of(
                   "%s found %d in account %d, which only receives, but transfers of %d to it were"
                       + " acknowledged: some are lost.")
-              .formatted(part.describe(read), found, account, least),
+              .formatted(history.describe(read), found, account, lowerBound),
           read,
           acknowledged.getLast());
-    } else if (found > most) {
-      findings.wrong(
+    } else if (found > upperBound) {
+      findings.addViolation(
           Reason.of(
                   "%s found %d in account %d, but transfers of at most %d to it took effect: one"
                       + " was repeated, or applied although it had failed.")
-              .formatted(part.describe(read), found, account, most),
+              .formatted(history.describe(read), found, account, upperBound),
           read);
     }
-    return least <= found && found <= most;
+    return lowerBound <= found && found <= upperBound;
   }
 
-  private long began(int operation) {
-    return part.columns().time(part.invoked(operation));
+  private long invocationNanos(int operation) {
+    return history.columns().time(history.invoked(operation));
   }
 
   private long sum(List<Integer> transfers) {
@@ -154,11 +165,12 @@ final class TransfersCheck {
   }
 
   private long field(int transfer, String name) {
-    if (part.argument(transfer) instanceof Map<?, ?> fields
+    if (history.argument(transfer) instanceof Map<?, ?> fields
         && fields.get(name) instanceof Long number) {
       return number;
     }
-    throw part.wrong(
-        transfer, "a transfer has the numbers from, to and amount, not " + part.argument(transfer));
+    throw history.badInput(
+        transfer,
+        "a transfer has the numbers from, to and amount, not " + history.argument(transfer));
   }
 }

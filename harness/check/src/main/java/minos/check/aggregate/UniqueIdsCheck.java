@@ -12,28 +12,32 @@ final class UniqueIdsCheck {
 
   private UniqueIdsCheck() {}
 
-  static CheckFindings of(ObjectHistory part) {
-    part.each("unique-ids", List.of("generate"), operation -> {});
-    CheckFindings tally = new CheckFindings(part);
-    Map<@Nullable Object, Integer> first = new HashMap<>();
-    int again = 0;
-    for (int operation : part.operations().filter(part::isOk).toArray()) {
-      Integer before = first.putIfAbsent(part.result(operation), operation);
-      if (before != null && ++again <= SHOWN_MAX) {
-        tally.wrong(
+  static CheckFindings of(ObjectHistory history) {
+    history.validateEach("unique-ids", List.of("generate"), operation -> {});
+    CheckFindings findings = new CheckFindings(history);
+    Map<@Nullable Object, Integer> firstById = new HashMap<>();
+    int duplicates = 0;
+    for (int operation : history.operations().filter(history::isOk).toArray()) {
+      Integer before = firstById.putIfAbsent(history.result(operation), operation);
+      if (before != null && ++duplicates <= SHOWN_MAX) {
+        findings.addViolation(
             Reason.of("%s returned %s, like %s.")
-                .formatted(part.describe(operation), part.result(operation), part.describe(before)),
+                .formatted(
+                    history.describe(operation),
+                    history.result(operation),
+                    history.describe(before)),
             operation,
             before);
       }
     }
-    if (again > SHOWN_MAX) {
-      tally.wrong(
-          "%,d results repeat an id; there are %,d different ids.".formatted(again, first.size()));
+    if (duplicates > SHOWN_MAX) {
+      findings.addViolation(
+          "%,d results repeat an id; there are %,d different ids."
+              .formatted(duplicates, firstById.size()));
     }
-    if (first.isEmpty()) {
-      tally.unsure("Not checked: no id was generated.");
+    if (firstById.isEmpty()) {
+      findings.addDoubt("Not checked: no id was generated.");
     }
-    return tally;
+    return findings;
   }
 }

@@ -9,7 +9,7 @@ import minos.check.anomaly.Isolation.Order;
 /**
  * An anomaly between transactions, such as a lost update.
  *
- * @param order an order besides the dependencies that the cycle needs
+ * @param order the process or real-time order that the cycle needs in addition to data dependencies
  */
 public record AnomalyType(Kind kind, Order order) {
 
@@ -44,7 +44,7 @@ public record AnomalyType(Kind kind, Order order) {
     G1C("G1c", Level.READ_COMMITTED),
     INTERNAL("internal", Level.READ_ATOMIC),
     LOST_UPDATE("lost-update", Level.CURSOR_STABILITY),
-    /** A cycle in which each overwritten read is of a key that its transaction then wrote. */
+    /** A cycle in which each anti-dependency is on a key that the reader then wrote. */
     G_CURSOR("G-cursor", Level.CURSOR_STABILITY),
     /** Cursor stability is violated, whatever the order of the writes was. */
     NO_CURSOR_ORDER("no-order", Level.CURSOR_STABILITY),
@@ -73,11 +73,11 @@ public record AnomalyType(Kind kind, Order order) {
     NO_SERIAL_ORDER("no-order", Level.REPEATABLE_READ);
 
     private final String label;
-    private final Level excludedBy;
+    private final Level forbiddenBy;
 
-    Kind(String label, Level excludedBy) {
+    Kind(String label, Level forbiddenBy) {
       this.label = label;
-      this.excludedBy = excludedBy;
+      this.forbiddenBy = forbiddenBy;
     }
   }
 
@@ -94,29 +94,29 @@ public record AnomalyType(Kind kind, Order order) {
   }
 
   /** The weakest consistency models that forbid the anomaly; all stronger ones forbid it, too. */
-  List<Isolation> weakestBroken() {
+  List<Isolation> weakestViolated() {
     return Stream.of(Level.values())
-        .filter(level -> level.isWeakestFrom(kind.excludedBy))
+        .filter(level -> level.isWeakestFrom(kind.forbiddenBy))
         .map(level -> new Isolation(level, order))
         .toList();
   }
 
-  public boolean breaks(Isolation isolation) {
-    return weakestBroken().stream().anyMatch(isolation::isAtLeast);
+  public boolean violates(Isolation isolation) {
+    return weakestViolated().stream().anyMatch(isolation::isAtLeast);
   }
 
   /** Whether this anomaly violates all models that the other one violates. */
   public boolean covers(AnomalyType other) {
-    return other.weakestBroken().stream().allMatch(this::breaks);
+    return other.weakestViolated().stream().allMatch(this::violates);
   }
 
   /**
    * The violated models, such as {@code violates snapshot-isolation, repeatable-read and all
    * stronger models}.
    */
-  public String verdict() {
+  public String describeViolatedModels() {
     return "violates "
-        + weakestBroken().stream().map(Isolation::name).collect(Collectors.joining(", "))
+        + weakestViolated().stream().map(Isolation::name).collect(Collectors.joining(", "))
         + " and all stronger models";
   }
 }

@@ -7,21 +7,22 @@ import minos.check.proof.Reason;
 /**
  * An anomaly found in a history.
  *
- * @param transactions that show it, without duplicates
- * @param unexplained the one of them that fits no order with the others; reports mark it
- * @param words what they did, as a sentence without a full stop
+ * @param transactions the transactions involved, without duplicates
+ * @param unexplained the transaction that fits no order with the others; reports mark it
+ * @param description what the transactions did, as a sentence without a full stop
  */
 public record FoundAnomaly(
-    AnomalyType anomaly, List<Integer> transactions, int unexplained, Reason words) {
+    AnomalyType anomaly, List<Integer> transactions, int unexplained, Reason description) {
 
   public static FoundAnomaly of(
-      AnomalyType.Kind kind, Reason words, int unexplained, Integer... others) {
+      AnomalyType.Kind kind, Reason description, int unexplained, Integer... others) {
     List<Integer> all =
         Stream.concat(Stream.of(unexplained), Stream.of(others)).distinct().toList();
-    return new FoundAnomaly(new AnomalyType(kind, Isolation.Order.NONE), all, unexplained, words);
+    return new FoundAnomaly(
+        new AnomalyType(kind, Isolation.Order.NONE), all, unexplained, description);
   }
 
-  public FoundAnomaly withWords(Reason other) {
+  public FoundAnomaly withDescription(Reason other) {
     return new FoundAnomaly(anomaly, transactions, unexplained, other);
   }
 }

@@ -23,7 +23,10 @@ public record Isolation(Level level, Order order) {
     CURSOR_STABILITY,
     /** A transaction sees all writes of another one, or none (Bailis et al. 2014). */
     READ_ATOMIC,
-    /** A transaction also sees all that those it sees had seen; only with {@link Order#SESSION}. */
+    /**
+     * A transaction that sees another also sees everything that the other had seen; only with
+     * {@link Order#SESSION}.
+     */
     CAUSAL,
     /** Snapshot isolation in which concurrent transactions may write the same key. */
     PREFIX,
@@ -49,7 +52,7 @@ public record Isolation(Level level, Order order) {
           && !(allowsLostUpdates && other == CURSOR_STABILITY);
     }
 
-    /** Whether the level says only which transactions each one must see. */
+    /** Whether the level constrains only which transactions are visible to each transaction. */
     public boolean isOfVisibility() {
       return this == READ_ATOMIC || this == CAUSAL;
     }

@@ -20,117 +20,119 @@ import minos.model.OneValue.Deed;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Turns appends to a text into compare-and-sets, so that the fast algorithm for registers applies.
+ * Turns appends to a string into compare-and-sets, so that the fast algorithm for registers
+ * applies.
  *
- * <p>Each part must be appended only once, and each text that was found must come apart in only one
- * way: into what was written and what was appended to it. Then an append that some read has seen
- * replaced one known text by another. An append that no read has seen left a text that nobody
- * finds, as a write of a value that nobody reads.
+ * <p>Each part must be appended only once, and each observed string must split in only one way into
+ * a written part and appended parts. Then an append that some read has seen replaced one known
+ * string by another. An append that no read has seen acts like a write of a value that is never
+ * read.
  */
 final class AppendToCasConverter {
   private static final long NOTHING = -1;
   private static final int NO_NUMBER = -1;
 
   private final OneValue model;
-  private final List<Optional<Deed>> deeds;
+  private final List<Optional<Deed>> effects;
   private final Calls calls;
   private final Columns columns;
 
-  /** The number of each part, which is a text that was written or appended. */
+  /** The number of each part, which is a string that was written or appended. */
   private final Map<String, Integer> parts = new HashMap<>();
 
   private final Set<String> appended = new HashSet<>();
   private final Set<Integer> lengths = new TreeSet<>();
 
   /**
-   * Whether the object can be nil, and whether it can be the empty text; appends treat them alike.
+   * Whether the object can be nil, and whether it can be the empty string; appends treat them
+   * alike.
    */
   private boolean mayBeNil;
 
-  private boolean mayBeBlank;
+  private boolean mayBeEmpty;
 
-  /** The number of each text, by its last part and the number of the text before that part. */
-  private final DenseNumbering texts = new DenseNumbering();
+  /** The number of each string, by its last part and the number of the prefix before that part. */
+  private final DenseNumbering stringIds = new DenseNumbering();
 
-  private final int empty = texts.of(NOTHING);
+  private final int empty = stringIds.of(NOTHING);
 
-  /** For each appended part that a call has found, the text to which it was appended. */
-  private final Map<Integer, Integer> before = new HashMap<>();
+  /** For each appended part that a call has observed, the string to which it was appended. */
+  private final Map<Integer, Integer> prefixByPart = new HashMap<>();
 
   /**
-   * For each value that calls have found, the number of its text; absent if no calls can have
-   * produced that text.
+   * For each observed value, the number of its string; absent if no calls can have produced that
+   * string.
    */
-  private final Map<Integer, Integer> found = new HashMap<>();
+  private final Map<Integer, Integer> observedIds = new HashMap<>();
 
-  private AppendToCasConverter(OneValue model, List<Optional<Deed>> deeds, Calls calls) {
+  private AppendToCasConverter(OneValue model, List<Optional<Deed>> effects, Calls calls) {
     this.model = model;
-    this.deeds = deeds;
+    this.effects = effects;
     this.calls = calls;
     columns = calls.columns();
   }
 
   /**
    * Converts the calls to calls on a register; empty if nothing is appended, or if it is uncertain
-   * which appends produced a text.
+   * which appends produced a string.
    */
-  static Optional<RegisterCalls> of(OneValue model, List<Optional<Deed>> deeds, Calls calls) {
-    AppendToCasConverter all = new AppendToCasConverter(model, deeds, calls);
-    return all.hasDistinctParts() && all.takesTextsApart()
-        ? Optional.of(all.valueCalls())
+  static Optional<RegisterCalls> of(OneValue model, List<Optional<Deed>> effects, Calls calls) {
+    AppendToCasConverter converter = new AppendToCasConverter(model, effects, calls);
+    return converter.collectDistinctParts() && converter.trySplitAll()
+        ? Optional.of(converter.registerCalls())
         : Optional.empty();
   }
 
-  private Optional<Deed> deed(int call) {
-    return deeds.get(columns.f(calls.op()[call]));
+  private Optional<Deed> effect(int call) {
+    return effects.get(columns.f(calls.op()[call]));
   }
 
   private int argument(int call) {
     return columns.argument(calls.op()[call]);
   }
 
-  private boolean hasDistinctParts() {
+  private boolean collectDistinctParts() {
     Set<String> written = new HashSet<>();
-    boolean known = isWritten(model.initial().orElse(null), written);
-    for (int call = 0; call < calls.size() && known; call++) {
+    boolean isConvertible = tryAddWrite(model.initial().orElse(null), written);
+    for (int call = 0; call < calls.size() && isConvertible; call++) {
       int argument = argument(call);
-      Optional<Deed> deed = deed(call);
-      known =
-          deed.isPresent()
-              && switch (deed.get()) {
+      Optional<Deed> effect = effect(call);
+      isConvertible =
+          effect.isPresent()
+              && switch (effect.get()) {
                 case READ -> true;
-                case DELETE -> isWritten(null, written);
-                case WRITE -> isWritten(columns.values().get(argument), written);
+                case DELETE -> tryAddWrite(null, written);
+                case WRITE -> tryAddWrite(columns.values().get(argument), written);
                 case APPEND -> {
-                  String part = text(argument);
-                  yield part != null && !appended.contains(part) && isPart(part, appended);
+                  String part = asString(argument);
+                  yield part != null && !appended.contains(part) && tryAddPart(part, appended);
                 }
-                // One of unknown outcome may not have found its text.
-                case SWAP -> !calls.isCrashed(call) && isSwap(argument, written);
+                // A compare-and-set of unknown outcome may not have found its expected string.
+                case SWAP -> !calls.isCrashed(call) && tryAddCas(argument, written);
               };
     }
-    return known
+    return isConvertible
         && !appended.isEmpty()
         && appended.stream().noneMatch(written::contains)
-        && !(mayBeNil && mayBeBlank);
+        && !(mayBeNil && mayBeEmpty);
   }
 
-  private boolean isSwap(int pair, Set<String> written) {
+  private boolean tryAddCas(int pair, Set<String> written) {
     int next = columns.values().second(pair);
-    return next != Values.NONE && isWritten(columns.values().get(next), written);
+    return next != Values.NONE && tryAddWrite(columns.values().get(next), written);
   }
 
-  private boolean isWritten(@Nullable Object value, Set<String> written) {
+  private boolean tryAddWrite(@Nullable Object value, Set<String> written) {
     mayBeNil |= value == null;
-    mayBeBlank |= "".equals(value);
-    return value == null || "".equals(value) || isPart(value, written);
+    mayBeEmpty |= "".equals(value);
+    return value == null || "".equals(value) || tryAddPart(value, written);
   }
 
-  private @Nullable String text(int value) {
+  private @Nullable String asString(int value) {
     return columns.values().get(value) instanceof String text ? text : null;
   }
 
-  private boolean isPart(@Nullable Object value, Set<String> all) {
+  private boolean tryAddPart(@Nullable Object value, Set<String> all) {
     if (!(value instanceof String text) || text.isEmpty()) {
       return false;
     }
@@ -141,13 +143,13 @@ final class AppendToCasConverter {
   }
 
   /**
-   * Takes apart all texts that were found; false if one is ambiguous, or some part was appended to
-   * two texts.
+   * Splits all observed strings into parts; false if a split is ambiguous, or a part was appended
+   * to two strings.
    */
-  private boolean takesTextsApart() {
+  private boolean trySplitAll() {
     Set<Integer> values = new HashSet<>();
     for (int call = 0; call < calls.size(); call++) {
-      switch (deed(call).orElseThrow()) {
+      switch (effect(call).orElseThrow()) {
         case READ -> values.add(columns.result(calls.op()[call]));
         case SWAP -> values.add(columns.values().first(argument(call)));
         case WRITE, DELETE, APPEND -> {}
@@ -155,63 +157,66 @@ final class AppendToCasConverter {
     }
     List<Integer> inOrder = new ArrayList<>();
     for (int value : values) {
-      if (value == Values.NIL ? mayBeNil : mayBeBlank && "".equals(text(value))) {
-        found.put(value, empty);
-      } else if (text(value) != null && !"".equals(text(value))) {
+      if (value == Values.NIL ? mayBeNil : mayBeEmpty && "".equals(asString(value))) {
+        observedIds.put(value, empty);
+      } else if (asString(value) != null && !"".equals(asString(value))) {
         inOrder.add(value);
       }
     }
-    inOrder.sort(Comparator.comparing(value -> String.valueOf(text(value))));
-    Beginning beginning = new Beginning();
-    return inOrder.stream().allMatch(value -> beginning.takesApart(value));
+    inOrder.sort(Comparator.comparing(value -> String.valueOf(asString(value))));
+    StringSplitter splitter = new StringSplitter();
+    return inOrder.stream().allMatch(value -> splitter.trySplit(value));
   }
 
-  /** The text that was taken apart last. The next one in order usually begins in the same way. */
-  private final class Beginning {
+  /**
+   * Splits strings into parts. Reuses the work for the previous string, which in sorted order
+   * usually shares a prefix.
+   */
+  private final class StringSplitter {
     private String last = "";
 
-    /**
-     * For each position of the last text, in how many ways the text up to there comes apart; at
-     * most 2.
-     */
+    /** For each prefix of the previous string, the number of ways to split it, capped at 2. */
     private byte[] ways = {1};
 
-    /** For each position, where the part begins that ends there. */
-    private int[] partBegins = {0};
+    /** For each position, the start of the part that ends there. */
+    private int[] partStarts = {0};
 
-    /** For each position, the number of the text up to there, if it was needed already. */
+    /** For each position, the number of the prefix that ends there, if already computed. */
     private int[] numbers = {empty};
 
-    /** Takes a text apart; false if that is ambiguous, or some part was appended to two texts. */
-    boolean takesApart(int value) {
-      String text = String.valueOf(text(value));
+    /**
+     * Splits a string into parts; false if that is ambiguous, or a part was appended to two
+     * strings.
+     */
+    boolean trySplit(int value) {
+      String text = String.valueOf(asString(value));
       if (text.length() >= ways.length) {
         ways = Arrays.copyOf(ways, 2 * text.length());
-        partBegins = Arrays.copyOf(partBegins, ways.length);
+        partStarts = Arrays.copyOf(partStarts, ways.length);
         numbers = Arrays.copyOf(numbers, ways.length);
       }
-      for (int end = sameBeginning(text) + 1; end <= text.length(); end++) {
+      for (int end = commonPrefixLength(text) + 1; end <= text.length(); end++) {
         findParts(text, end);
       }
       last = text;
       if (ways[text.length()] != 1) {
-        return ways[text.length()] == 0; // nobody can have found this text
+        return ways[text.length()] == 0; // no calls can produce this string
       }
       Deque<Integer> ends = new ArrayDeque<>();
-      for (int end = text.length(); numbers[end] == NO_NUMBER; end = partBegins[end]) {
+      for (int end = text.length(); numbers[end] == NO_NUMBER; end = partStarts[end]) {
         ends.push(end);
       }
       for (int end : ends) {
-        String part = text.substring(partBegins[end], end);
+        String part = text.substring(partStarts[end], end);
         int number = parts.getOrDefault(part, 0);
-        int start = numbers[partBegins[end]];
-        Integer other = appended.contains(part) ? before.putIfAbsent(number, start) : null;
+        int start = numbers[partStarts[end]];
+        Integer other = appended.contains(part) ? prefixByPart.putIfAbsent(number, start) : null;
         if (other != null && other != start) {
           return false;
         }
-        numbers[end] = after(start, number);
+        numbers[end] = concatenatedId(start, number);
       }
-      found.put(value, numbers[text.length()]);
+      observedIds.put(value, numbers[text.length()]);
       return true;
     }
 
@@ -224,13 +229,13 @@ final class AppendToCasConverter {
           String part = text.substring(begin, end);
           if (begin == 0 ? parts.containsKey(part) : appended.contains(part)) {
             ways[end] = (byte) Math.min(2, ways[end] + ways[begin]);
-            partBegins[end] = begin;
+            partStarts[end] = begin;
           }
         }
       }
     }
 
-    private int sameBeginning(String text) {
+    private int commonPrefixLength(String text) {
       int end = Math.min(text.length(), last.length());
       int same = 0;
       while (same < end && text.charAt(same) == last.charAt(same)) {
@@ -240,54 +245,57 @@ final class AppendToCasConverter {
     }
   }
 
-  private int after(int text, int part) {
-    return texts.of((long) text << 32 | part);
+  private int concatenatedId(int text, int part) {
+    return stringIds.of((long) text << 32 | part);
   }
 
-  private RegisterCalls valueCalls() {
-    int[] finds = new int[calls.size()];
-    int[] leaves = new int[calls.size()];
-    for (int call = 0; call < finds.length; call++) {
+  private RegisterCalls registerCalls() {
+    int[] readValues = new int[calls.size()];
+    int[] writtenValues = new int[calls.size()];
+    for (int call = 0; call < readValues.length; call++) {
       int argument = argument(call);
-      finds[call] = RegisterTransitions.ANY;
-      leaves[call] = RegisterTransitions.ANY;
-      switch (deed(call).orElseThrow()) {
+      readValues[call] = RegisterTransitions.ANY;
+      writtenValues[call] = RegisterTransitions.ANY;
+      switch (effect(call).orElseThrow()) {
         case READ -> {
           int result = columns.result(calls.op()[call]);
-          boolean says = result != Values.NIL || model.nilIsFound();
-          finds[call] = says ? found(result, call) : RegisterTransitions.ANY;
+          boolean observesValue = result != Values.NIL || model.nilIsFound();
+          readValues[call] = observesValue ? observedId(result, call) : RegisterTransitions.ANY;
         }
-        case DELETE -> leaves[call] = empty;
-        case WRITE -> leaves[call] = written(text(argument));
+        case DELETE -> writtenValues[call] = empty;
+        case WRITE -> writtenValues[call] = writtenId(asString(argument));
         case SWAP -> {
-          finds[call] = found(columns.values().first(argument), call);
-          leaves[call] = written(text(columns.values().second(argument)));
+          readValues[call] = observedId(columns.values().first(argument), call);
+          writtenValues[call] = writtenId(asString(columns.values().second(argument)));
         }
         case APPEND -> {
-          int part = parts.getOrDefault(String.valueOf(text(argument)), 0);
-          Integer start = before.get(part);
-          finds[call] = start == null ? RegisterTransitions.ANY : start;
-          leaves[call] = start == null ? unseen(call) : after(start, part);
+          int part = parts.getOrDefault(String.valueOf(asString(argument)), 0);
+          Integer start = prefixByPart.get(part);
+          readValues[call] = start == null ? RegisterTransitions.ANY : start;
+          writtenValues[call] = start == null ? freshId(call) : concatenatedId(start, part);
         }
       }
     }
-    int initial = written(model.initial().orElse(null));
-    int[] names = new int[texts.size()];
+    int initial = writtenId(model.initial().orElse(null));
+    int[] names = new int[stringIds.size()];
     Arrays.fill(names, Values.NIL);
-    return new RegisterCalls(calls, finds, leaves, names, initial, model.describe(model.initial()));
+    return new RegisterCalls(
+        calls, readValues, writtenValues, names, initial, model.describe(model.initial()));
   }
 
-  private int written(@Nullable Object text) {
-    return text == null || "".equals(text) ? empty : after(empty, parts.getOrDefault(text, 0));
+  private int writtenId(@Nullable Object text) {
+    return text == null || "".equals(text)
+        ? empty
+        : concatenatedId(empty, parts.getOrDefault(text, 0));
   }
 
-  private int found(int value, int call) {
-    Integer text = found.get(value);
-    return text == null ? unseen(call) : text;
+  private int observedId(int value, int call) {
+    Integer text = observedIds.get(value);
+    return text == null ? freshId(call) : text;
   }
 
-  /** A text that no other call finds or leaves. */
-  private int unseen(int call) {
-    return texts.of(NOTHING - 1 - call);
+  /** The number of a fresh string that no other call reads or writes. */
+  private int freshId(int call) {
+    return stringIds.of(NOTHING - 1 - call);
   }
 }

@@ -13,11 +13,12 @@ import minos.history.Operation;
  * operations and reads of unknown outcome are left out, since they assert nothing.
  *
  * @param op for each call, its operation in the columns
- * @param kind from 0; empty if kinds are not known
- * @param kinds how many there are
- * @param invoked rank among all events of the object
- * @param returned likewise; {@link #NEVER} if the outcome is unknown
- * @param events in order of rank: twice the call, plus one for its return
+ * @param kind for each call, its kind, from 0; empty if kinds are not known
+ * @param kinds the number of kinds
+ * @param invoked for each call, the rank of its invocation among all events of the object
+ * @param returned the rank of its return; {@link #NEVER} if the outcome is unknown
+ * @param events in order of rank: {@code 2 * call} for an invocation, {@code 2 * call + 1} for a
+ *     return
  */
 @SuppressWarnings("ArrayRecordComponent") // internal to the checkers, never compared
 public record Calls(
@@ -90,7 +91,7 @@ public record Calls(
   }
 
   /** A copy whose ranks begin at 0 and have no gaps. */
-  public Calls packed() {
+  public Calls reranked() {
     return ranked(columns, op, kind, kinds, events);
   }
 
@@ -101,11 +102,11 @@ public record Calls(
 
   /** A copy that ends before an event of the columns: later events are left out. */
   public Calls upToEvent(int end) {
-    return withEvents(event -> inColumns(event) < end);
+    return withEvents(event -> positionInColumns(event) < end);
   }
 
   /** The position of one of the {@link #events} among all events of the columns. */
-  public int inColumns(int event) {
+  public int positionInColumns(int event) {
     return (event & 1) == 1 ? columns.completed(op[event >> 1]) : columns.invoked(op[event >> 1]);
   }
 

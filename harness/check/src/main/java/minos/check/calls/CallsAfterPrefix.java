@@ -4,11 +4,11 @@ import java.util.List;
 import java.util.function.IntFunction;
 
 /**
- * The later calls on an object, beginning in the state that the earlier ones have left.
+ * The later calls on an object, beginning in the state that the earlier calls have left.
  *
- * @param starts numbers of the states that it may begin in
+ * @param starts the numbers of the possible start states
  * @param states the model's state for each number
  * @param <S> the model's state
  */
 public record CallsAfterPrefix<S>(
-    Calls calls, StateTransitions steps, List<Integer> starts, IntFunction<S> states) {}
+    Calls calls, StateTransitions transitions, List<Integer> starts, IntFunction<S> states) {}

@@ -25,19 +25,19 @@ public final class CallsByObject {
   private final int[] callOf;
 
   /**
-   * For each name, what such operations do; empty if the model does not hold one value or does not
-   * know the name.
+   * The effect of each operation name; empty if the model does not hold one value or does not know
+   * the name.
    */
-  private final List<Optional<Deed>> deeds;
+  private final List<Optional<Deed>> effects;
 
   public CallsByObject(Model<?> model, Columns columns) {
     this.model = model;
     this.columns = columns;
     byKey = columns.byKey();
     callOf = new int[columns.size()];
-    deeds = new ArrayList<>();
+    effects = new ArrayList<>();
     for (int f = 0; f < columns.fs(); f++) {
-      deeds.add(model instanceof OneValue one ? one.deed(columns.fAt(f)) : Optional.empty());
+      effects.add(model instanceof OneValue one ? one.deed(columns.fAt(f)) : Optional.empty());
     }
   }
 
@@ -50,7 +50,7 @@ public final class CallsByObject {
   }
 
   /** The number of events (invocations and completions) of the object. */
-  public int events(int key) {
+  public int eventCount(int key) {
     return byKey.starts()[key + 1] - byKey.starts()[key];
   }
 
@@ -65,30 +65,34 @@ public final class CallsByObject {
    * The calls on an object that holds one value; empty for other objects, or if some call is not a
    * read, write, delete or compare-and-set.
    */
-  public Optional<RegisterCalls> valueCalls(int key) {
+  public Optional<RegisterCalls> registerCalls(int key) {
     return model instanceof OneValue one
-        ? RegisterCalls.of(one, deeds, calls(key, op -> isCrashedRead(op)))
+        ? RegisterCalls.of(one, effects, calls(key, op -> isCrashedRead(op)))
         : Optional.empty();
   }
 
   /**
-   * Converts the calls on a text that grows by appends to calls on a register that holds the whole
-   * text; empty for other objects, or if it is uncertain which appends produced a text.
+   * Converts the calls on a string that grows by appends to calls on a register that holds the
+   * whole string; empty for other objects, or if it is uncertain which appends produced a string.
    */
-  public Optional<RegisterCalls> textCalls(int key) {
+  public Optional<RegisterCalls> appendsAsRegisterCalls(int key) {
     return model instanceof OneValue one
-        ? AppendToCasConverter.of(one, deeds, calls(key, op -> isCrashedRead(op)))
+        ? AppendToCasConverter.of(one, effects, calls(key, op -> isCrashedRead(op)))
         : Optional.empty();
   }
 
-  /** The calls on an object, without those with the given name whose outcome is unknown. */
+  /**
+   * The calls on an object, without reads of unknown outcome.
+   *
+   * @param read the name of the read operation
+   */
   public Calls callsWithoutUnknown(int key, String read) {
     return calls(key, op -> !columns.isOk(op) && columns.fAt(columns.f(op)).equals(read));
   }
 
   private boolean isCrashedRead(int op) {
-    Optional<Deed> deed = deeds.get(columns.f(op));
-    return !columns.isOk(op) && deed.isPresent() && deed.get() == Deed.READ;
+    Optional<Deed> effect = effects.get(columns.f(op));
+    return !columns.isOk(op) && effect.isPresent() && effect.get() == Deed.READ;
   }
 
   /**
@@ -105,13 +109,13 @@ public final class CallsByObject {
   /**
    * The calls on an object that may begin in other states than the model's initial one.
    *
-   * @param same the model
+   * @param typedModel this instance's model, with its state type
    * @param starts states that the object may begin in
    */
-  public <S> CallsAfterPrefix<S> resumed(Model<S> same, int key, List<S> starts) {
+  public <S> CallsAfterPrefix<S> resumed(Model<S> typedModel, int key, List<S> starts) {
     Kinds kinds = new Kinds();
     Calls calls = kinds.numbered(calls(key, kinds::assertsNothing));
-    return StateTransitions.resumed(same, kinds.kinds, calls, starts);
+    return StateTransitions.resumed(typedModel, kinds.kinds, calls, starts);
   }
 
   /** The call that an operation of the columns stands for. */
@@ -122,7 +126,7 @@ public final class CallsByObject {
     return new Call(columns.fAt(columns.f(op)), argument, known, result);
   }
 
-  /** The same, in the form that a model expects. */
+  /** The call for an operation, including its process if the model needs that. */
   public static Call call(Model<?> model, Columns columns, int op) {
     return model.needsProcess() ? Call.forModel(model, columns.operation(op)) : call(columns, op);
   }
@@ -134,7 +138,7 @@ public final class CallsByObject {
    */
   public static <S> boolean onlyReads(Model<S> model, Call call, Columns columns, int op) {
     try {
-      // A program's failure names its request anyway, and each step there is expensive.
+      // Skip external models: their errors name the request anyway, and each step is expensive.
       if (!(model instanceof ExternalModel)) {
         var unused = model.step(model.initial(), call);
       }
@@ -171,11 +175,11 @@ public final class CallsByObject {
   }
 
   /** Calls with kinds, and the state transitions of the model for these kinds. */
-  public record SearchInput(Calls calls, StateTransitions steps) {
+  public record SearchInput(Calls calls, StateTransitions transitions) {
     /** Whether the result of some completed call depends on the state. */
     public boolean observes() {
       return IntStream.range(0, calls.size())
-          .anyMatch(call -> !calls.isCrashed(call) && steps.observes(calls.kind()[call]));
+          .anyMatch(call -> !calls.isCrashed(call) && transitions.observes(calls.kind()[call]));
     }
   }
 

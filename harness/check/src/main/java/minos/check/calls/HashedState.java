@@ -12,13 +12,13 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A state as the key of a hash table, with an estimate of its size. Java's hash of a map or a set
- * is a sum, so that nearly all states of a bank would have the same one: {@code {a=1, b=9}}, {@code
- * {a=2, b=8}}, and so on.
+ * is a sum, so nearly all states of a bank would collide: {@code {a=1, b=9}}, {@code {a=2, b=8}},
+ * and so on.
  */
 final class HashedState {
   /**
-   * A record that defines its own equality may ignore some components; the compiler's method is
-   * final.
+   * A record that defines its own equality may ignore some components. The generated {@code
+   * hashCode} is recognized by being final.
    */
   private static final ClassValue<Boolean> HAS_DEFAULT_HASH =
       new ClassValue<>() {
@@ -42,7 +42,7 @@ final class HashedState {
     this.hash = Long.hashCode(hashOf(state, depth));
   }
 
-  /** With the state's own hash. */
+  /** Wraps a state, using its own {@code hashCode}. */
   static HashedState of(Object state) {
     return new HashedState(state, 0);
   }
@@ -95,8 +95,8 @@ final class HashedState {
     }
     return switch (part) {
       case CharSequence text -> text.length() / 8;
-      case Collection<?> many -> many.size();
-      case Map<?, ?> many -> 4 * many.size();
+      case Collection<?> container -> container.size();
+      case Map<?, ?> container -> 4 * container.size();
       case Optional<?> one -> one.map(HashedState::elementsOf).orElse(1);
       default -> 1;
     };

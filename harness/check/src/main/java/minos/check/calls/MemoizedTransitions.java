@@ -31,7 +31,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class MemoizedTransitions<S> implements StateTransitions {
   /** Estimated memory for one entry, on a 64-bit machine. */
-  private static final long MOVE_BYTES = 32;
+  private static final long TRANSITION_BYTES = 32;
 
   private static final long STATE_BYTES = 160;
   private static final long ELEMENT_BYTES = 16;
@@ -41,36 +41,38 @@ final class MemoizedTransitions<S> implements StateTransitions {
   private final boolean[] onlyReads;
   private final boolean[] overwrites;
 
-  private final TextsFoundByCalls texts;
+  private final TextsFoundByCalls observedStrings;
   private final Map<HashedState, Integer> numbers = new HashMap<>();
   private final List<@Nullable S> states = new ArrayList<>();
 
-  /** The numbers that stand for a state. */
+  /** The state numbers that are in use. */
   private final BitSet inUse = new BitSet();
 
   private int firstFree;
 
   private final boolean isOpaque;
-  private DenseNumbering moves = new DenseNumbering();
+  private DenseNumbering transitionIds = new DenseNumbering();
 
-  /** For each of the moves, the state after it. */
+  /** The resulting state of each cached transition. */
   private int[] targets = new int[16];
 
   private final int initial;
   private long bytes;
 
-  /** The number that stands for all texts that no call finds. */
-  private int neverFound = ILLEGAL;
+  /** The number shared by all strings that no call observes. */
+  private int unobservedState = ILLEGAL;
 
   private boolean isMerged;
 
   /**
-   * @param texts what all calls find, those after these calls included
+   * Creates an empty cache.
+   *
+   * @param observedStrings the strings that any call observes, including calls later than these
    */
-  MemoizedTransitions(Model<S> model, List<Call> kinds, TextsFoundByCalls texts) {
+  MemoizedTransitions(Model<S> model, List<Call> kinds, TextsFoundByCalls observedStrings) {
     this.model = model;
     this.kinds = kinds;
-    this.texts = texts;
+    this.observedStrings = observedStrings;
     this.isOpaque = !Models.isBuiltIn(model);
     this.onlyReads = new boolean[kinds.size()];
     this.overwrites = new boolean[kinds.size()];
@@ -78,12 +80,12 @@ final class MemoizedTransitions<S> implements StateTransitions {
       onlyReads[kind] = model.onlyReads(kinds.get(kind));
       overwrites[kind] = overwrites(model, kinds.get(kind));
     }
-    this.initial = number(model.initial());
+    this.initial = intern(model.initial());
   }
 
   /**
-   * Whether the call leads to the same state from every state. Only models of one value can say so:
-   * in others a write may leave parts of the state as they were.
+   * Whether the call leads to the same state from every state. This is known only for models of one
+   * value: in other models a write may leave parts of the state unchanged.
    */
   private static boolean overwrites(Model<?> model, Call call) {
     return model instanceof OneValue
@@ -97,7 +99,7 @@ final class MemoizedTransitions<S> implements StateTransitions {
 
   @Override
   public int step(int state, int kind) {
-    int known = moves.find(move(state, kind));
+    int known = transitionIds.find(transitionKey(state, kind));
     if (known >= 0) {
       return targets[known];
     }
@@ -108,17 +110,17 @@ final class MemoizedTransitions<S> implements StateTransitions {
     S after = model.step(before, kinds.get(kind)).orElse(null);
     int next = ILLEGAL;
     if (after != null) {
-      next = after.equals(before) ? state : number(after); // saves the hash for most reads
+      next = after.equals(before) ? state : intern(after); // saves the hash for most reads
     }
-    if (moves.size() == targets.length) {
+    if (transitionIds.size() == targets.length) {
       targets = Arrays.copyOf(targets, 2 * targets.length);
     }
-    targets[moves.of(move(state, kind))] = next;
-    bytes += MOVE_BYTES;
+    targets[transitionIds.of(transitionKey(state, kind))] = next;
+    bytes += TRANSITION_BYTES;
     return next;
   }
 
-  private static long move(int state, int kind) {
+  private static long transitionKey(int state, int kind) {
     return ((long) state << 32) | kind;
   }
 
@@ -133,7 +135,7 @@ final class MemoizedTransitions<S> implements StateTransitions {
       List<Call> unknown = new ArrayList<>();
       for (int i = 0; i < count; i++) {
         int kind = wanted.applyAsInt(i);
-        if (kind >= 0 && moves.find(move(state, kind)) < 0) {
+        if (kind >= 0 && transitionIds.find(transitionKey(state, kind)) < 0) {
           unknown.add(kinds.get(kind));
         }
       }
@@ -164,9 +166,9 @@ final class MemoizedTransitions<S> implements StateTransitions {
     return call.known()
         && switch (model) {
           case OneValue value -> value.access(call).filter(Access::finds).isPresent();
-          case Counter counter -> hasRead(kind);
-          case GrowOnlySet set -> hasRead(kind);
-          case ListAppend list -> hasRead(kind);
+          case Counter counter -> isReadWithResult(kind);
+          case GrowOnlySet set -> isReadWithResult(kind);
+          case ListAppend list -> isReadWithResult(kind);
           case FifoQueue queue -> call.f().equals("dequeue");
           case PriorityQueue queue -> call.f().equals("dequeue");
           case Stack stack -> call.f().equals("pop");
@@ -178,7 +180,7 @@ final class MemoizedTransitions<S> implements StateTransitions {
    * Whether the call is a read with a result, for models in which only such calls depend on the
    * state.
    */
-  private boolean hasRead(int kind) {
+  private boolean isReadWithResult(int kind) {
     return onlyReads[kind] && kinds.get(kind).result() != null;
   }
 
@@ -201,13 +203,13 @@ final class MemoizedTransitions<S> implements StateTransitions {
   public void retainOnly(BitSet kept) {
     inUse.and(kept);
     inUse.set(initial);
-    neverFound = ILLEGAL;
+    unobservedState = ILLEGAL;
     firstFree = 0;
     numbers.values().removeIf(number -> !inUse.get(number));
     IntStream.range(0, states.size())
         .filter(number -> !inUse.get(number))
         .forEach(number -> states.set(number, null));
-    moves = new DenseNumbering();
+    transitionIds = new DenseNumbering();
     bytes = numbers.keySet().stream().mapToLong(MemoizedTransitions::bytesOf).sum();
   }
 
@@ -219,18 +221,18 @@ final class MemoizedTransitions<S> implements StateTransitions {
     return Objects.requireNonNull(states.get(number));
   }
 
-  int number(S state) {
-    if (!texts.isNeverFound(state)) {
-      return newNumber(state);
+  int intern(S state) {
+    if (!observedStrings.isNeverObserved(state)) {
+      return internExact(state);
     }
-    if (neverFound == ILLEGAL) {
-      neverFound = newNumber(state);
+    if (unobservedState == ILLEGAL) {
+      unobservedState = internExact(state);
     }
-    isMerged |= !state(neverFound).equals(state);
-    return neverFound;
+    isMerged |= !state(unobservedState).equals(state);
+    return unobservedState;
   }
 
-  private int newNumber(S state) {
+  private int internExact(S state) {
     return numbers.computeIfAbsent(
         isOpaque ? HashedState.byContent(state) : HashedState.of(state),
         hashed -> {

@@ -8,71 +8,71 @@ import minos.history.DenseNumbering;
 import minos.history.Indices;
 
 /**
- * The state transitions of a register: each call finds a value, leaves one, or both. The states are
+ * The state transitions of a register: each call reads a value, writes one, or both. The states are
  * the values.
  *
- * @param found for each kind of call, the value or {@link #ANY}
- * @param left likewise
- * @param values how many there are
+ * @param expected for each kind of call, the value that it must find, or {@link #ANY}
+ * @param written for each kind of call, the value that it writes, or {@link #ANY}
+ * @param valueCount the number of values
  * @param names names of values
  */
 @SuppressWarnings("ArrayRecordComponent") // internal to the checkers, never compared
 public record RegisterTransitions(
-    int[] found, int[] left, int values, IntFunction<String> names, int initial)
+    int[] expected, int[] written, int valueCount, IntFunction<String> names, int initial)
     implements StateTransitions {
-  /** The number for a call that finds, or leaves, no particular value. */
+  /** The placeholder for a call that expects no particular value, or writes none. */
   public static final int ANY = -1;
 
   /**
-   * Takes these transitions, which have a kind for each call, and gives calls that find and leave
-   * the same values one kind.
+   * Merges calls that expect and write the same values into one kind. This instance must have a
+   * separate kind for each call.
    */
   public CallsByObject.SearchInput searchInput(Calls calls) {
     DenseNumbering kinds = new DenseNumbering();
     int[] kind = new int[calls.size()];
-    Arrays.setAll(kind, call -> kinds.of((found[call] + 1L) << 32 | (left[call] + 1)));
-    int[] foundOf = new int[kinds.size()];
-    int[] leftOf = new int[kinds.size()];
+    Arrays.setAll(kind, call -> kinds.of((expected[call] + 1L) << 32 | (written[call] + 1)));
+    int[] expectedByKind = new int[kinds.size()];
+    int[] writtenByKind = new int[kinds.size()];
     for (int call = 0; call < kind.length; call++) {
-      foundOf[kind[call]] = found[call];
-      leftOf[kind[call]] = left[call];
+      expectedByKind[kind[call]] = expected[call];
+      writtenByKind[kind[call]] = written[call];
     }
     return new CallsByObject.SearchInput(
         calls.withKinds(kind, kinds.size()),
-        new RegisterTransitions(foundOf, leftOf, values, names, initial));
+        new RegisterTransitions(expectedByKind, writtenByKind, valueCount, names, initial));
   }
 
   /** The value that a call of this kind must find, or {@link #ANY}. */
-  public int found(int kind) {
-    return found[kind];
+  public int expected(int kind) {
+    return expected[kind];
   }
 
-  /** The value that a call of this kind leaves; {@link #ANY} if it changes nothing. */
-  public int left(int kind) {
-    return left[kind];
+  /** The value that a call of this kind writes; {@link #ANY} if it changes nothing. */
+  public int written(int kind) {
+    return written[kind];
   }
 
   @Override
   public int step(int state, int kind) {
-    if (found[kind] != ANY && found[kind] != state) {
+    if (expected[kind] != ANY && expected[kind] != state) {
       return ILLEGAL;
     }
-    return left[kind] == ANY ? state : left[kind];
+    return written[kind] == ANY ? state : written[kind];
   }
 
   @Override
   public boolean onlyReads(int kind) {
-    return left[kind] == ANY;
+    return written[kind] == ANY;
   }
 
   @Override
   public boolean overwrites(int kind) {
-    return found[kind] == ANY && left[kind] != ANY;
+    return expected[kind] == ANY && written[kind] != ANY;
   }
 
   @Override
   public boolean observes(int kind) {
-    return found[kind] != ANY;
+    return expected[kind] != ANY;
   }
 
   @Override
@@ -92,34 +92,35 @@ public record RegisterTransitions(
   }
 
   /** For each value, the calls that set the register to it. */
-  public Indices.Groups leavers(Calls calls) {
-    return Indices.grouped(calls.size(), values, call -> left[calls.kind()[call]]);
+  public Indices.Groups writersByValue(Calls calls) {
+    return Indices.grouped(calls.size(), valueCount, call -> written[calls.kind()[call]]);
   }
 
   /**
-   * For each value, the rank of the last event at which a call may still need to find it; -1 if
-   * none does. Calls of unknown outcome count only as far as they help others in turn.
+   * For each value, the rank of the last event at which a call may still need that value; -1 if
+   * none does. A call of unknown outcome counts only as long as other calls need the value that it
+   * writes.
    */
   public int[] lastNeeded(Calls calls) {
-    int[] last = new int[values()];
+    int[] last = new int[valueCount()];
     Arrays.fill(last, -1);
     List<Integer> crashedSwaps = new ArrayList<>();
     for (int call = 0; call < calls.size(); call++) {
       int kind = calls.kind()[call];
-      if (found[kind] == ANY) {
+      if (expected[kind] == ANY) {
         continue;
       }
       if (!calls.isCrashed(call)) {
-        last[found[kind]] = Math.max(last[found[kind]], calls.returned()[call]);
-      } else if (left[kind] != ANY) {
+        last[expected[kind]] = Math.max(last[expected[kind]], calls.returned()[call]);
+      } else if (written[kind] != ANY) {
         crashedSwaps.add(kind);
       }
     }
     for (boolean changed = true; changed; ) {
       changed = false;
       for (int kind : crashedSwaps) {
-        if (last[left[kind]] > last[found[kind]]) {
-          last[found[kind]] = last[left[kind]];
+        if (last[written[kind]] > last[expected[kind]]) {
+          last[expected[kind]] = last[written[kind]];
           changed = true;
         }
       }

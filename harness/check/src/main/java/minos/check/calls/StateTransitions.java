@@ -35,14 +35,14 @@ public sealed interface StateTransitions permits RegisterTransitions, MemoizedTr
 
   String describe(int state);
 
-  /** Whether they are those of a user's model, about which only its steps tell. */
+  /** Whether the model is user-defined, so that only its step function is known. */
   default boolean isOpaque() {
     return false;
   }
 
   /**
-   * Announces the steps of some kinds, for a model that computes several faster than each; negative
-   * kinds are skipped.
+   * Requests the transitions of several kinds in advance, for a model that is faster in batches;
+   * negative kinds are skipped.
    */
   default void prefetch(int state, int count, IntUnaryOperator kinds) {}
 
@@ -58,13 +58,14 @@ public sealed interface StateTransitions permits RegisterTransitions, MemoizedTr
   long bytes();
 
   /**
-   * Frees the memory of all other states but the initial one; their numbers must not be used again.
+   * Frees all states except the given ones and the initial one; callers must not use the freed
+   * numbers again.
    */
   default void retainOnly(BitSet states) {}
 
   static <S> StateTransitions of(Model<S> model, List<Call> kinds) {
     return areAccesses(model, kinds)
-        ? new ValueNumbering<>(model, kinds, List.of(model.initial())).steps()
+        ? new ValueNumbering<>(model, kinds, List.of(model.initial())).transitions()
         : new MemoizedTransitions<>(model, kinds, new TextsFoundByCalls(model, kinds));
   }
 
@@ -72,20 +73,20 @@ public sealed interface StateTransitions permits RegisterTransitions, MemoizedTr
    * The state transitions for an object that may begin in other states than the model's initial
    * one.
    *
-   * @param starts states that it may begin in
+   * @param starts the possible start states
    */
   static <S> CallsAfterPrefix<S> resumed(
       Model<S> model, List<Call> kinds, Calls calls, List<S> starts) {
     if (areAccesses(model, kinds)) {
       ValueNumbering<S> values = new ValueNumbering<>(model, kinds, starts);
-      if (model instanceof OneValue || values.areStates()) {
+      if (model instanceof OneValue || values.valuesDetermineStates()) {
         return values.resumed(calls);
       }
     }
-    // Calls that are not known yet may find any text.
+    // Future calls may observe any string.
     TextsFoundByCalls anyText = new TextsFoundByCalls(model, List.of());
     MemoizedTransitions<S> steps = new MemoizedTransitions<>(model, kinds, anyText);
-    List<Integer> numbers = starts.stream().map(steps::number).toList();
+    List<Integer> numbers = starts.stream().map(steps::intern).toList();
     return new CallsAfterPrefix<>(calls, steps, numbers, steps::state);
   }
 

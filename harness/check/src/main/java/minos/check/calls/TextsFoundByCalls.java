@@ -9,18 +9,20 @@ import minos.model.Model;
 import minos.model.OneValue;
 
 /**
- * The texts that the calls on an object find, if some of them append to a text.
+ * The strings that the calls on an object observe, if some calls append to a string.
  *
- * <p>Appends that overlap leave another text in each order, which makes very many states. But a
- * text that none of the found ones begins with is never found, whatever is appended to it. So the
- * search can treat all such texts as one state: what is possible after one of them is possible
- * after each.
+ * <p>Concurrent appends produce a different string in each order, which makes very many states. But
+ * a string that is not a prefix of an observed string can never be observed, whatever is appended
+ * to it. The same calls are possible after all such strings, so the search treats them as one
+ * state.
  */
 final class TextsFoundByCalls {
-  private final TreeSet<String> texts = new TreeSet<>();
-  private final boolean isGrowing;
+  private final TreeSet<String> observed = new TreeSet<>();
+  private final boolean hasAppends;
 
   /**
+   * Collects the observed strings.
+   *
    * @param kinds all calls that the search may consider, later ones included
    */
   TextsFoundByCalls(Model<?> model, List<Call> kinds) {
@@ -29,22 +31,22 @@ final class TextsFoundByCalls {
       Optional<Access> access = model.access(call);
       appends |= access.isEmpty();
       if (access.orElse(Access.NONE).found() instanceof String text) {
-        texts.add(text);
+        observed.add(text);
       }
     }
-    isGrowing = appends;
+    hasAppends = appends;
   }
 
-  /** Whether a state is a text that no call finds, now or after any appends. */
-  boolean isNeverFound(Object state) {
-    return isGrowing
+  /** Whether a state is a string that no call observes, now or after any appends. */
+  boolean isNeverObserved(Object state) {
+    return hasAppends
         && state instanceof Optional<?> value
         && value.orElse(null) instanceof String text
-        && !begins(text);
+        && !isObservedPrefix(text);
   }
 
-  private boolean begins(String text) {
-    String next = texts.ceiling(text);
+  private boolean isObservedPrefix(String text) {
+    String next = observed.ceiling(text);
     return next != null && next.startsWith(text);
   }
 }

@@ -19,44 +19,46 @@ final class ValueNumbering<S> {
   private final Model<S> model;
   private final List<Call> kinds;
   private final List<S> starts;
-  private final int[] found;
-  private final int[] left;
+  private final int[] expected;
+  private final int[] written;
   private final List<String> names = new ArrayList<>();
   private final Map<Optional<Object>, Integer> numbers = new HashMap<>();
   private final List<Integer> startNumbers = new ArrayList<>();
 
   /**
-   * @param kinds calls of which the model says what they find and leave
-   * @param starts at least one
+   * Numbers the values.
+   *
+   * @param kinds calls for which the model reports the values read and written
+   * @param starts the possible start states; at least one
    */
   ValueNumbering(Model<S> model, List<Call> kinds, List<S> starts) {
     this.model = model;
     this.kinds = kinds;
     this.starts = starts;
-    found = new int[kinds.size()];
-    left = new int[kinds.size()];
-    for (int kind = 0; kind < found.length; kind++) {
+    expected = new int[kinds.size()];
+    written = new int[kinds.size()];
+    for (int kind = 0; kind < expected.length; kind++) {
       Access access = model.access(kinds.get(kind)).orElseThrow();
-      found[kind] = access.finds() ? number(access.found()) : RegisterTransitions.ANY;
-      left[kind] = access.leaves() ? number(access.left()) : RegisterTransitions.ANY;
+      expected[kind] = access.finds() ? number(access.found()) : RegisterTransitions.ANY;
+      written[kind] = access.leaves() ? number(access.left()) : RegisterTransitions.ANY;
     }
-    starts.forEach(start -> startNumbers.add(numberOf(start)));
+    starts.forEach(start -> startNumbers.add(numberOfStart(start)));
   }
 
   private int number(@Nullable Object value) {
     return numbers.computeIfAbsent(
         Optional.ofNullable(value),
-        is -> {
-          names.add(is.map(String::valueOf).orElse("nil"));
+        key -> {
+          names.add(key.map(String::valueOf).orElse("nil"));
           return names.size() - 1;
         });
   }
 
-  private int numberOf(S start) {
-    for (int kind = 0; kind < found.length; kind++) {
-      if (found[kind] != RegisterTransitions.ANY
+  private int numberOfStart(S start) {
+    for (int kind = 0; kind < expected.length; kind++) {
+      if (expected[kind] != RegisterTransitions.ANY
           && model.step(start, kinds.get(kind)).isPresent()) {
-        return found[kind];
+        return expected[kind];
       }
     }
     names.add(model.describe(start));
@@ -64,21 +66,21 @@ final class ValueNumbering<S> {
   }
 
   /**
-   * Whether a value determines the state. That may be false if the model does not say of every call
-   * what it finds and leaves: then two initial states may hold the same value.
+   * Whether a value determines the state. That may be false if the model does not report the values
+   * read and written for every call: then two initial states may hold the same value.
    */
-  boolean areStates() {
+  boolean valuesDetermineStates() {
     Map<Integer, S> known = new HashMap<>();
     for (int start = 0; start < starts.size(); start++) {
       if (known.putIfAbsent(startNumbers.get(start), starts.get(start)) != null) {
         return false;
       }
     }
-    for (int kind = 0; kind < left.length; kind++) {
-      for (S start : left[kind] == RegisterTransitions.ANY ? List.<S>of() : starts) {
+    for (int kind = 0; kind < written.length; kind++) {
+      for (S start : written[kind] == RegisterTransitions.ANY ? List.<S>of() : starts) {
         Optional<S> after = model.step(start, kinds.get(kind));
         if (after.isPresent()
-            && !known.computeIfAbsent(left[kind], is -> after.get()).equals(after.get())) {
+            && !known.computeIfAbsent(written[kind], key -> after.get()).equals(after.get())) {
           return false;
         }
       }
@@ -86,14 +88,15 @@ final class ValueNumbering<S> {
     return true;
   }
 
-  RegisterTransitions steps() {
-    return new RegisterTransitions(found, left, names.size(), names::get, startNumbers.getFirst());
+  RegisterTransitions transitions() {
+    return new RegisterTransitions(
+        expected, written, names.size(), names::get, startNumbers.getFirst());
   }
 
   CallsAfterPrefix<S> resumed(Calls calls) {
     Map<Integer, S> states = states();
     return new CallsAfterPrefix<>(
-        calls, steps(), startNumbers, number -> Objects.requireNonNull(states.get(number)));
+        calls, transitions(), startNumbers, number -> Objects.requireNonNull(states.get(number)));
   }
 
   /** The model's state for each value that can be reached. */
@@ -104,13 +107,15 @@ final class ValueNumbering<S> {
     }
     for (boolean more = true; more; ) {
       more = false;
-      for (int kind = 0; kind < found.length; kind++) {
+      for (int kind = 0; kind < expected.length; kind++) {
         S before =
-            found[kind] == RegisterTransitions.ANY ? starts.getFirst() : states.get(found[kind]);
-        if (left[kind] != RegisterTransitions.ANY
+            expected[kind] == RegisterTransitions.ANY
+                ? starts.getFirst()
+                : states.get(expected[kind]);
+        if (written[kind] != RegisterTransitions.ANY
             && before != null
-            && !states.containsKey(left[kind])) {
-          states.put(left[kind], model.step(before, kinds.get(kind)).orElseThrow());
+            && !states.containsKey(written[kind])) {
+          states.put(written[kind], model.step(before, kinds.get(kind)).orElseThrow());
           more = true;
         }
       }

@@ -12,10 +12,10 @@ import org.jspecify.annotations.Nullable;
  * check. Then come ten writes, each read back, and a last read that is stale or not.
  */
 public final class CrashedWritesGenerator {
-  private static final int FIRST_CRASHED = 100;
+  private static final int FIRST_CRASHED_PROCESS = 100;
   private static final int WRITES = 10;
   private static final long SAME = 7;
-  private static final long WRITTEN = 5000;
+  private static final long BASE_VALUE = 5000;
 
   private final List<Op> ops = new ArrayList<>();
 
@@ -34,31 +34,33 @@ public final class CrashedWritesGenerator {
   }
 
   /**
+   * Generates a history.
+   *
    * @param legal whether the last read returns the latest value
    */
-  public static History of(int crashed, Kind kind, boolean legal) {
-    return new CrashedWritesGenerator().record(crashed, kind, legal);
+  public static History of(int crashedWrites, Kind kind, boolean legal) {
+    return new CrashedWritesGenerator().record(crashedWrites, kind, legal);
   }
 
-  private History record(int crashed, Kind kind, boolean legal) {
+  private History record(int crashedWrites, Kind kind, boolean legal) {
     boolean same = kind == Kind.SAME || kind == Kind.SAME_OBSERVED;
-    for (int i = 0; i < crashed; i++) {
-      op(FIRST_CRASHED + i, Op.Type.INVOKE, "write", same ? SAME : 1000L + i);
+    for (int i = 0; i < crashedWrites; i++) {
+      op(FIRST_CRASHED_PROCESS + i, Op.Type.INVOKE, "write", same ? SAME : 1000L + i);
     }
-    for (int i = 0; kind == Kind.OBSERVED && i < crashed; i++) {
+    for (int i = 0; kind == Kind.OBSERVED && i < crashedWrites; i++) {
       read(0, 1000L + i);
     }
     for (int i = 0; i < WRITES; i++) {
-      write(0, WRITTEN + i);
-      read(1, WRITTEN + i);
-      if (kind == Kind.SAME_OBSERVED && i < crashed / 2) {
+      write(0, BASE_VALUE + i);
+      read(1, BASE_VALUE + i);
+      if (kind == Kind.SAME_OBSERVED && i < crashedWrites / 2) {
         read(1, SAME);
       }
     }
-    write(0, 2 * WRITTEN);
-    read(1, legal ? 2 * WRITTEN : WRITTEN + WRITES - 1);
-    for (int i = 0; i < crashed; i++) {
-      op(FIRST_CRASHED + i, Op.Type.INFO, "write", same ? SAME : 1000L + i);
+    write(0, 2 * BASE_VALUE);
+    read(1, legal ? 2 * BASE_VALUE : BASE_VALUE + WRITES - 1);
+    for (int i = 0; i < crashedWrites; i++) {
+      op(FIRST_CRASHED_PROCESS + i, Op.Type.INFO, "write", same ? SAME : 1000L + i);
     }
     return new History(ops);
   }

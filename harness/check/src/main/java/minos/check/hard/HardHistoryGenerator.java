@@ -19,26 +19,28 @@ import org.jspecify.annotations.Nullable;
  * the history is linearizable, unless one result is falsified: then it certainly is not.
  */
 public final class HardHistoryGenerator {
-  private static final double THINK = 0.2;
-  private static final double HALF = 0.5;
-  private static final double SLOW_PART = 0.02;
-  private static final double SLOW = 10;
-  private static final double TIMEOUT = 5;
-  private static final int[] LATE = {1, 1, 3, 10, 30};
+  private static final double MEAN_THINK_MILLIS = 0.2;
+  private static final double MEAN_ONE_WAY_MILLIS = 0.5;
+  private static final double SLOW_PROBABILITY = 0.02;
+  private static final double SLOW_FACTOR = 10;
+  private static final double TIMEOUT_MILLIS = 5;
+  private static final int[] LATE_EFFECT_FACTORS = {1, 1, 3, 10, 30};
   private static final int PARTS = 10;
-  private static final double NANOS = 1e6;
+  private static final double NANOS_PER_MILLI = 1e6;
 
   private final HistoryShape shape;
   private final Consumer<Op> sink;
 
   /** The first operation whose result may be falsified. */
-  private final long liesFrom;
+  private final long firstFalsifiable;
 
   private final SplittableRandom random;
   private final List<SimulatedObject> objects = new ArrayList<>();
-  private final PriorityQueue<Due> agenda =
-      new PriorityQueue<>(Comparator.comparingDouble(Due::time).thenComparingLong(Due::sequence));
-  private final int[] ids;
+  private final PriorityQueue<ScheduledStep> pendingSteps =
+      new PriorityQueue<>(
+          Comparator.comparingDouble(ScheduledStep::time)
+              .thenComparingLong(ScheduledStep::sequence));
+  private final int[] processByWorker;
   private long sequence;
   private long events;
   private long lastTime;
@@ -52,16 +54,17 @@ public final class HardHistoryGenerator {
     END
   }
 
-  private record Due(double time, long sequence, Stage stage, OpenOperation attempt, int object) {}
+  private record ScheduledStep(
+      double time, long sequence, Stage stage, OpenOperation attempt, int object) {}
 
-  private HardHistoryGenerator(HistoryShape shape, Consumer<Op> sink, long liesFrom) {
+  private HardHistoryGenerator(HistoryShape shape, Consumer<Op> sink, long firstFalsifiable) {
     this.shape = shape;
     this.sink = sink;
-    this.liesFrom = liesFrom;
+    this.firstFalsifiable = firstFalsifiable;
     random = new SplittableRandom(shape.seed());
-    ids = new int[shape.processes()];
+    processByWorker = new int[shape.processes()];
     for (int key = 0; key < shape.keys(); key++) {
-      objects.add(object());
+      objects.add(newObject());
     }
   }
 
@@ -74,7 +77,8 @@ public final class HardHistoryGenerator {
 
   /** Generates the history and passes on each event without keeping it. */
   public static void record(HistoryShape shape, Consumer<Op> sink) {
-    new HardHistoryGenerator(shape, sink, shape.isFalsified() ? liesFrom(shape) : Long.MAX_VALUE)
+    new HardHistoryGenerator(
+            shape, sink, shape.isFalsified() ? firstFalsifiable(shape) : Long.MAX_VALUE)
         .run();
   }
 
@@ -82,7 +86,7 @@ public final class HardHistoryGenerator {
    * Finds the last tenth of the history in which a result can be falsified, and returns its first
    * operation.
    */
-  private static long liesFrom(HistoryShape shape) {
+  private static long firstFalsifiable(HistoryShape shape) {
     for (int part = PARTS - 1; part >= 0; part--) {
       long from = (long) shape.operations() * part / PARTS;
       HardHistoryGenerator trial = new HardHistoryGenerator(shape, op -> {}, from);
@@ -95,7 +99,7 @@ public final class HardHistoryGenerator {
         "no operation of " + shape + " can be falsified so that it is certainly wrong");
   }
 
-  private SimulatedObject object() {
+  private SimulatedObject newObject() {
     return switch (shape.kind()) {
       case REGISTER -> new SimulatedRegister(shape, random);
       case QUEUE, LONG_QUEUE, STACK, PRIORITY_QUEUE -> new SimulatedQueue(shape, random);
@@ -110,14 +114,14 @@ public final class HardHistoryGenerator {
 
   private void run() {
     for (int worker = 0; worker < shape.processes(); worker++) {
-      ids[worker] = worker;
-      schedule(exponential(HALF), Stage.BEGIN, idle(worker), 0);
+      processByWorker[worker] = worker;
+      schedule(exponential(MEAN_ONE_WAY_MILLIS), Stage.BEGIN, idle(worker), 0);
     }
-    for (Due due = agenda.poll(); due != null; due = agenda.poll()) {
-      switch (due.stage()) {
-        case BEGIN -> begin(due);
-        case APPLY -> objects.get(due.object()).apply(due.attempt());
-        case END -> end(due);
+    for (ScheduledStep step = pendingSteps.poll(); step != null; step = pendingSteps.poll()) {
+      switch (step.stage()) {
+        case BEGIN -> begin(step);
+        case APPLY -> objects.get(step.object()).apply(step.attempt());
+        case END -> end(step);
       }
     }
   }
@@ -126,58 +130,58 @@ public final class HardHistoryGenerator {
     return new OpenOperation(worker, worker, false, 0);
   }
 
-  private void begin(Due due) {
+  private void begin(ScheduledStep step) {
     if (begun == shape.operations()) {
       return;
     }
     begun++;
-    int worker = due.attempt().worker;
+    int worker = step.attempt().worker;
     int object = random.nextInt(shape.keys());
     boolean crashes = shape.crashRate() > 0 && random.nextDouble() < shape.crashRate();
-    OpenOperation attempt = new OpenOperation(worker, ids[worker], crashes, events);
+    OpenOperation attempt = new OpenOperation(worker, processByWorker[worker], crashes, events);
     objects.get(object).begin(attempt);
-    record(due.time(), attempt, object, Op.Type.INVOKE, attempt.argument);
-    double slow = random.nextDouble() < SLOW_PART ? SLOW : 1;
-    double until = exponential(HALF) * slow;
-    double since = exponential(HALF) * slow;
+    record(step.time(), attempt, object, Op.Type.INVOKE, attempt.argument);
+    double slow = random.nextDouble() < SLOW_PROBABILITY ? SLOW_FACTOR : 1;
+    double effectDelay = exponential(MEAN_ONE_WAY_MILLIS) * slow;
+    double returnDelay = exponential(MEAN_ONE_WAY_MILLIS) * slow;
     if (!crashes) {
-      schedule(due.time() + until, Stage.APPLY, attempt, object);
-      schedule(due.time() + until + since, Stage.END, attempt, object);
+      schedule(step.time() + effectDelay, Stage.APPLY, attempt, object);
+      schedule(step.time() + effectDelay + returnDelay, Stage.END, attempt, object);
       return;
     }
     if (random.nextBoolean()) {
-      double late = until * LATE[random.nextInt(LATE.length)];
-      schedule(due.time() + late, Stage.APPLY, attempt, object);
+      double late = effectDelay * LATE_EFFECT_FACTORS[random.nextInt(LATE_EFFECT_FACTORS.length)];
+      schedule(step.time() + late, Stage.APPLY, attempt, object);
     }
-    schedule(due.time() + TIMEOUT + since, Stage.END, attempt, object);
+    schedule(step.time() + TIMEOUT_MILLIS + returnDelay, Stage.END, attempt, object);
   }
 
-  private void end(Due due) {
-    OpenOperation attempt = due.attempt();
-    SimulatedObject object = objects.get(due.object());
+  private void end(ScheduledStep step) {
+    OpenOperation attempt = step.attempt();
+    SimulatedObject object = objects.get(step.object());
     if (attempt.crashes) {
-      ids[attempt.worker] += shape.processes();
-      record(due.time(), attempt, due.object(), Op.Type.INFO, attempt.argument);
+      processByWorker[attempt.worker] += shape.processes();
+      record(step.time(), attempt, step.object(), Op.Type.INFO, attempt.argument);
     } else {
-      if (!hasFalsified && begun >= liesFrom) {
+      if (!hasFalsified && begun >= firstFalsifiable) {
         hasFalsified = object.falsify(attempt);
       }
       object.end(attempt, events);
       Op.Type type = attempt.failed ? Op.Type.FAIL : Op.Type.OK;
-      record(due.time(), attempt, due.object(), type, attempt.result);
+      record(step.time(), attempt, step.object(), type, attempt.result);
     }
-    schedule(due.time() + exponential(THINK), Stage.BEGIN, idle(attempt.worker), 0);
+    schedule(step.time() + exponential(MEAN_THINK_MILLIS), Stage.BEGIN, idle(attempt.worker), 0);
   }
 
   private void record(
       double time, OpenOperation attempt, int object, Op.Type type, @Nullable Object value) {
-    lastTime = Math.max(lastTime + 1, (long) (time * NANOS));
+    lastTime = Math.max(lastTime + 1, (long) (time * NANOS_PER_MILLI));
     Long key = (long) object;
     sink.accept(new Op(events++, lastTime, attempt.process, type, attempt.f, key, value, Map.of()));
   }
 
   private void schedule(double time, Stage stage, OpenOperation attempt, int object) {
-    agenda.add(new Due(time, sequence++, stage, attempt, object));
+    pendingSteps.add(new ScheduledStep(time, sequence++, stage, attempt, object));
   }
 
   private double exponential(double mean) {

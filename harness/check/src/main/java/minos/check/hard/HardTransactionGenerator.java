@@ -14,22 +14,22 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Generates histories of transactions that are hard to check. The simulated store runs each
- * transaction at one moment between its invocation and its completion, so that they are strictly
- * serializable, unless they read values from their beginning. Some end with an unknown outcome
- * although they took effect.
+ * transaction atomically between its invocation and its completion. So the history is strictly
+ * serializable, unless transactions are configured to read from a snapshot taken at their
+ * invocation. Some end with an unknown outcome although they took effect.
  */
 public final class HardTransactionGenerator {
-  private static final int KEYS_AT_A_TIME = 10;
-  private static final int WRITES_A_KEY = 30;
+  private static final int ACTIVE_KEYS = 10;
+  private static final int WRITES_PER_KEY = 30;
   private static final int STEPS_MAX = 4;
-  private static final double CRASHED = 0.01;
+  private static final double CRASH_PROBABILITY = 0.01;
 
   private final Kind kind;
-  private final Reads reads;
+  private final SnapshotReads snapshotReads;
   private final SplittableRandom random;
   private final ColumnsBuilder history = new ColumnsBuilder();
   private final Map<String, List<Object>> store = new HashMap<>();
-  private long written;
+  private long writeCount;
   private long events;
   private int processes;
 
@@ -39,8 +39,8 @@ public final class HardTransactionGenerator {
     REGISTERS
   }
 
-  /** Which reads find the values from the beginning of their transaction. */
-  private enum Reads {
+  /** Which reads use the snapshot taken at the invocation. */
+  private enum SnapshotReads {
     NONE,
     OF_OTHER_KEYS,
     ALL
@@ -49,13 +49,13 @@ public final class HardTransactionGenerator {
   /** A process with at most one open transaction. */
   private static final class Worker {
     private int process;
-    private List<List<?>> asked = List.of();
+    private List<List<?>> invokedSteps = List.of();
 
     /**
      * The values that keys had when the transaction began, for keys that it only reads; empty if it
      * reads current values.
      */
-    private Map<String, List<Object>> early = Map.of();
+    private Map<String, List<Object>> snapshot = Map.of();
 
     /** The steps with their results; empty until the transaction takes effect. */
     private List<List<?>> steps = List.of();
@@ -65,28 +65,32 @@ public final class HardTransactionGenerator {
     }
   }
 
-  private HardTransactionGenerator(Kind kind, Reads reads, long seed) {
+  private HardTransactionGenerator(Kind kind, SnapshotReads snapshotReads, long seed) {
     this.kind = kind;
-    this.reads = reads;
+    this.snapshotReads = snapshotReads;
     random = new SplittableRandom(seed);
   }
 
   /**
-   * @param readsEarly whether transactions read the values that keys they do not write had at their
-   *     beginning: an anomaly if two such transactions meet
+   * Generates a history.
+   *
+   * @param readsSnapshot whether a transaction reads the keys that it does not write from a
+   *     snapshot taken at its invocation, which causes an anomaly if two such transactions conflict
    */
   public static Columns of(
-      Kind kind, int transactions, int processes, boolean readsEarly, long seed) {
-    return new HardTransactionGenerator(kind, readsEarly ? Reads.OF_OTHER_KEYS : Reads.NONE, seed)
+      Kind kind, int transactions, int processes, boolean readsSnapshot, long seed) {
+    return new HardTransactionGenerator(
+            kind, readsSnapshot ? SnapshotReads.OF_OTHER_KEYS : SnapshotReads.NONE, seed)
         .record(transactions, processes);
   }
 
   /**
-   * Transactions that read a snapshot from their beginning and then write: they keep prefix
-   * consistency, but lose updates.
+   * Generates transactions that read from a snapshot taken at their invocation and then write: they
+   * keep prefix consistency, but lose updates.
    */
   public static Columns ofSnapshots(Kind kind, int transactions, int processes, long seed) {
-    return new HardTransactionGenerator(kind, Reads.ALL, seed).record(transactions, processes);
+    return new HardTransactionGenerator(kind, SnapshotReads.ALL, seed)
+        .record(transactions, processes);
   }
 
   private Columns record(int transactions, int workers) {
@@ -101,7 +105,7 @@ public final class HardTransactionGenerator {
       if (!worker.steps.isEmpty()) {
         end(worker);
         ended++;
-      } else if (!worker.asked.isEmpty()) {
+      } else if (!worker.invokedSteps.isEmpty()) {
         apply(worker);
       } else if (begun < transactions) {
         begin(worker);
@@ -112,70 +116,71 @@ public final class HardTransactionGenerator {
   }
 
   private void begin(Worker worker) {
-    List<List<?>> asked = new ArrayList<>();
-    Map<String, List<Object>> early = new HashMap<>();
+    List<List<?>> invokedSteps = new ArrayList<>();
+    Map<String, List<Object>> snapshot = new HashMap<>();
     for (int step = 1 + random.nextInt(STEPS_MAX); step > 0; step--) {
-      long block = written / (WRITES_A_KEY * KEYS_AT_A_TIME) * KEYS_AT_A_TIME;
-      String key = "k" + (block + random.nextInt(KEYS_AT_A_TIME));
+      long block = writeCount / (WRITES_PER_KEY * ACTIVE_KEYS) * ACTIVE_KEYS;
+      String key = "k" + (block + random.nextInt(ACTIVE_KEYS));
       if (random.nextBoolean()) {
-        early.put(key, held(key));
-        asked.add(Arrays.asList("r", key, null));
+        snapshot.put(key, storedValue(key));
+        invokedSteps.add(Arrays.asList("r", key, null));
       } else {
-        asked.add(List.of(kind == Kind.LISTS ? "append" : "w", key, ++written));
+        invokedSteps.add(List.of(kind == Kind.LISTS ? "append" : "w", key, ++writeCount));
       }
     }
-    if (reads == Reads.ALL) {
-      asked.sort(Comparator.comparing(step -> !step.getFirst().equals("r")));
+    if (snapshotReads == SnapshotReads.ALL) {
+      invokedSteps.sort(Comparator.comparing(step -> !step.getFirst().equals("r")));
     } else {
-      asked.stream()
+      invokedSteps.stream()
           .filter(step -> !step.getFirst().equals("r"))
-          .forEach(step -> early.remove(step.get(1)));
+          .forEach(step -> snapshot.remove(step.get(1)));
     }
-    worker.asked = asked;
-    worker.early = reads == Reads.NONE ? Map.of() : early;
-    take(worker, Op.Type.INVOKE, asked);
+    worker.invokedSteps = invokedSteps;
+    worker.snapshot = snapshotReads == SnapshotReads.NONE ? Map.of() : snapshot;
+    addEvent(worker, Op.Type.INVOKE, invokedSteps);
   }
 
   private void apply(Worker worker) {
-    Map<String, List<Object>> mine = new HashMap<>(worker.early);
+    Map<String, List<Object>> localView = new HashMap<>(worker.snapshot);
     List<List<?>> steps = new ArrayList<>();
-    for (List<?> step : worker.asked) {
+    for (List<?> step : worker.invokedSteps) {
       String key = (String) step.get(1);
-      List<Object> now = mine.computeIfAbsent(key, this::held);
+      List<Object> current = localView.computeIfAbsent(key, this::storedValue);
       if (step.getFirst().equals("r")) {
-        steps.add(Arrays.asList("r", key, read(now)));
+        steps.add(Arrays.asList("r", key, read(current)));
       } else {
-        mine.put(key, written(now, step.getLast()));
-        store.put(key, written(held(key), step.getLast()));
+        localView.put(key, afterWrite(current, step.getLast()));
+        store.put(key, afterWrite(storedValue(key), step.getLast()));
         steps.add(step);
       }
     }
     worker.steps = steps;
   }
 
-  private List<Object> held(String key) {
+  private List<Object> storedValue(String key) {
     return store.getOrDefault(key, List.of());
   }
 
-  private @Nullable Object read(List<Object> now) {
-    return kind == Kind.LISTS ? now : now.isEmpty() ? null : now.getLast();
+  private @Nullable Object read(List<Object> current) {
+    return kind == Kind.LISTS ? current : current.isEmpty() ? null : current.getLast();
   }
 
-  private List<Object> written(List<Object> now, Object value) {
-    List<Object> after = new ArrayList<>(kind == Kind.LISTS ? now : List.of());
+  private List<Object> afterWrite(List<Object> current, Object value) {
+    List<Object> after = new ArrayList<>(kind == Kind.LISTS ? current : List.of());
     after.add(value);
     return after;
   }
 
   private void end(Worker worker) {
-    boolean crashes = random.nextDouble() < CRASHED;
-    take(worker, crashes ? Op.Type.INFO : Op.Type.OK, crashes ? worker.asked : worker.steps);
+    boolean crashes = random.nextDouble() < CRASH_PROBABILITY;
+    addEvent(
+        worker, crashes ? Op.Type.INFO : Op.Type.OK, crashes ? worker.invokedSteps : worker.steps);
     worker.process = crashes ? processes++ : worker.process;
-    worker.asked = List.of();
+    worker.invokedSteps = List.of();
     worker.steps = List.of();
   }
 
-  private void take(Worker worker, Op.Type type, List<List<?>> steps) {
+  private void addEvent(Worker worker, Op.Type type, List<List<?>> steps) {
     history.addOrThrow(
         new Op(events, events++, worker.process, type, "txn", null, steps, Map.of()));
   }

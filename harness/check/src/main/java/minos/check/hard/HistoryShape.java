@@ -46,9 +46,9 @@ public record HistoryShape(
     LIST,
     /** Additions of 1, and reads. */
     COUNTER,
-    /** Append to a text, and get. */
+    /** Append to a string, and get. */
     GROWING_TEXT,
-    /** Append to a text, get, and put. */
+    /** Append to a string, get, and put. */
     TEXT,
     /** Push and pop. */
     STACK,
@@ -56,7 +56,7 @@ public record HistoryShape(
     PRIORITY_QUEUE,
     /** Acquire, release and read of a lock with fencing tokens. */
     LOCK,
-    /** The same, but releases name their token. */
+    /** Like {@link #LOCK}, but releases pass their token. */
     NAMED_LOCK,
     /** Get, put and delete of one key. */
     MAP;
@@ -91,11 +91,11 @@ public record HistoryShape(
         kind, operations, processes, number, crashRate, values, isFalsified, seed);
   }
 
-  public HistoryShape crashing(double rate) {
+  public HistoryShape withCrashRate(double rate) {
     return new HistoryShape(kind, operations, processes, keys, rate, values, isFalsified, seed);
   }
 
-  public HistoryShape reusing(int number) {
+  public HistoryShape withDistinctValues(int number) {
     return new HistoryShape(
         kind, operations, processes, keys, crashRate, number, isFalsified, seed);
   }

@@ -20,7 +20,7 @@ final class OpenOperation {
    * Data that the simulated object stores at the invocation, to choose a result later that is
    * certainly wrong.
    */
-  long certain;
+  long knownAtInvocation;
 
   OpenOperation(int worker, int process, boolean crashes, long invoked) {
     this.worker = worker;

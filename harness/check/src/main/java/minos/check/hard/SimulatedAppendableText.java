@@ -5,12 +5,12 @@ import java.util.List;
 import java.util.SplittableRandom;
 
 /**
- * Simulates a text that grows: half of the operations return it, the others append to it; if asked
- * for, one of ten replaces it.
+ * Simulates a growing string: half of the operations read it, and the others append to it.
+ * Depending on the shape, one operation in ten replaces it.
  */
 final class SimulatedAppendableText extends SimulatedObject {
-  private final boolean isReplaced = shape.kind() == HistoryShape.Kind.TEXT;
-  private final List<String> certain = new ArrayList<>();
+  private final boolean hasPuts = shape.kind() == HistoryShape.Kind.TEXT;
+  private final List<String> acknowledged = new ArrayList<>();
   private String content = "";
 
   SimulatedAppendableText(HistoryShape shape, SplittableRandom random) {
@@ -20,8 +20,8 @@ final class SimulatedAppendableText extends SimulatedObject {
   @Override
   void begin(OpenOperation attempt) {
     int choice = random.nextInt(10);
-    attempt.certain = certain.size();
-    attempt.f = choice < 5 ? "get" : isReplaced && choice == 9 ? "put" : "append";
+    attempt.knownAtInvocation = acknowledged.size();
+    attempt.f = choice < 5 ? "get" : hasPuts && choice == 9 ? "put" : "append";
     if (!attempt.f.equals("get")) {
       attempt.argument = "x " + attempt.process + " " + nextValue() + " y";
     }
@@ -40,27 +40,27 @@ final class SimulatedAppendableText extends SimulatedObject {
   @Override
   void end(OpenOperation attempt, long event) {
     if (attempt.f.equals("append")) {
-      certain.add(String.valueOf(attempt.argument));
+      acknowledged.add(String.valueOf(attempt.argument));
     }
   }
 
   /**
    * Removes a part from the result of a get, although it was appended before the get began. If
-   * texts are replaced, adds a part that nobody has appended.
+   * there are puts, adds a part that nobody has appended instead.
    */
   @Override
   boolean falsify(OpenOperation attempt) {
     if (!attempt.f.equals("get") || !(attempt.result instanceof String text)) {
       return false;
     }
-    if (isReplaced) {
+    if (hasPuts) {
       attempt.result = text + "?";
       return true;
     }
-    if (attempt.certain == 0) {
+    if (attempt.knownAtInvocation == 0) {
       return false;
     }
-    attempt.result = text.replace(certain.get((int) attempt.certain - 1), "");
+    attempt.result = text.replace(acknowledged.get((int) attempt.knownAtInvocation - 1), "");
     return true;
   }
 }

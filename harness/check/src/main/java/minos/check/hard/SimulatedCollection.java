@@ -12,7 +12,7 @@ final class SimulatedCollection extends SimulatedObject {
 
   private final boolean isList = shape.kind() == HistoryShape.Kind.LIST;
   private final Collection<Object> content = isList ? new ArrayList<>() : new TreeSet<>();
-  private final List<Object> certain = new ArrayList<>();
+  private final List<Object> acknowledged = new ArrayList<>();
 
   SimulatedCollection(HistoryShape shape, SplittableRandom random) {
     super(shape, random);
@@ -20,7 +20,7 @@ final class SimulatedCollection extends SimulatedObject {
 
   @Override
   void begin(OpenOperation attempt) {
-    attempt.certain = certain.size();
+    attempt.knownAtInvocation = acknowledged.size();
     boolean reads = random.nextInt(Math.max(READS, shape.operations() / shape.keys())) < READS;
     attempt.f = reads ? "read" : isList ? "append" : "add";
     if (!reads) {
@@ -41,7 +41,7 @@ final class SimulatedCollection extends SimulatedObject {
   @Override
   void end(OpenOperation attempt, long event) {
     if (attempt.argument != null) {
-      certain.add(attempt.argument);
+      acknowledged.add(attempt.argument);
     }
   }
 
@@ -49,11 +49,11 @@ final class SimulatedCollection extends SimulatedObject {
   @Override
   boolean falsify(OpenOperation attempt) {
     if (attempt.argument != null
-        || attempt.certain == 0
+        || attempt.knownAtInvocation == 0
         || !(attempt.result instanceof List<?> all)) {
       return false;
     }
-    Object missed = certain.get((int) attempt.certain - 1);
+    Object missed = acknowledged.get((int) attempt.knownAtInvocation - 1);
     attempt.result = all.stream().filter(one -> !one.equals(missed)).toList();
     return true;
   }

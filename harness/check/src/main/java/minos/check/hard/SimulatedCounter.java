@@ -5,7 +5,7 @@ import java.util.SplittableRandom;
 /** Simulates a counter with equal numbers of reads and additions of 1. */
 final class SimulatedCounter extends SimulatedObject {
   private long count;
-  private long certain;
+  private long acknowledged;
 
   SimulatedCounter(HistoryShape shape, SplittableRandom random) {
     super(shape, random);
@@ -13,7 +13,7 @@ final class SimulatedCounter extends SimulatedObject {
 
   @Override
   void begin(OpenOperation attempt) {
-    attempt.certain = certain;
+    attempt.knownAtInvocation = acknowledged;
     boolean reads = random.nextBoolean();
     attempt.f = reads ? "read" : "add";
     attempt.argument = reads ? null : 1L;
@@ -32,17 +32,17 @@ final class SimulatedCounter extends SimulatedObject {
   @Override
   void end(OpenOperation attempt, long event) {
     if (attempt.argument != null) {
-      certain++;
+      acknowledged++;
     }
   }
 
   /** Reduces the result of a read by one addition that ended before the read began. */
   @Override
   boolean falsify(OpenOperation attempt) {
-    if (attempt.argument != null || attempt.certain == 0) {
+    if (attempt.argument != null || attempt.knownAtInvocation == 0) {
       return false;
     }
-    attempt.result = attempt.certain - 1;
+    attempt.result = attempt.knownAtInvocation - 1;
     return true;
   }
 }

@@ -3,15 +3,15 @@ package minos.check.hard;
 import java.util.SplittableRandom;
 
 /**
- * Simulates a lock with fencing tokens. Processes try to acquire it, and the one that holds it
- * releases it; if that one crashed, others do. A release fails if another process has acquired the
- * lock since. If asked for, releases name the token; if the acquire crashed, only once its token
- * was read.
+ * Simulates a lock with fencing tokens. Processes try to acquire it, and the holder releases it; if
+ * the holder crashed, other processes do. A release fails if another process has acquired the lock
+ * since. Depending on the shape, releases pass the token; the token of a crashed acquire is passed
+ * only after a read has returned it.
  */
 final class SimulatedLock extends SimulatedObject {
   private static final int FREE = -1;
 
-  private final boolean isNamed = shape.kind() == HistoryShape.Kind.NAMED_LOCK;
+  private final boolean releasesPassToken = shape.kind() == HistoryShape.Kind.NAMED_LOCK;
   private int holder = FREE;
   private long token;
 
@@ -19,10 +19,10 @@ final class SimulatedLock extends SimulatedObject {
   private boolean isAbandoned;
 
   /** The greatest token of all acquires that have returned. */
-  private long returned;
+  private long maxAcquiredToken;
 
   /** The greatest token that some process knows. */
-  private long known;
+  private long maxKnownToken;
 
   SimulatedLock(HistoryShape shape, SplittableRandom random) {
     super(shape, random);
@@ -34,11 +34,11 @@ final class SimulatedLock extends SimulatedObject {
     isAbandoned |= isHolder && attempt.crashes;
     if ((isHolder || isAbandoned) && random.nextBoolean()) {
       attempt.f = "release";
-      attempt.certain = token;
-      attempt.argument = isNamed && known == token ? token : null;
+      attempt.knownAtInvocation = token;
+      attempt.argument = releasesPassToken && maxKnownToken == token ? token : null;
     } else {
       attempt.f = isHolder || (holder != FREE && random.nextBoolean()) ? "read" : "acquire";
-      attempt.certain = returned;
+      attempt.knownAtInvocation = maxAcquiredToken;
     }
   }
 
@@ -55,7 +55,7 @@ final class SimulatedLock extends SimulatedObject {
         }
       }
       default -> {
-        attempt.failed = holder == FREE || attempt.certain != token;
+        attempt.failed = holder == FREE || attempt.knownAtInvocation != token;
         holder = attempt.failed ? holder : FREE;
         isAbandoned &= attempt.failed;
       }
@@ -64,19 +64,20 @@ final class SimulatedLock extends SimulatedObject {
 
   @Override
   void end(OpenOperation attempt, long event) {
-    if (attempt.result instanceof Long own) {
-      returned = attempt.f.equals("acquire") ? Math.max(returned, own) : returned;
-      known = Math.max(known, own);
+    if (attempt.result instanceof Long resultToken) {
+      maxAcquiredToken =
+          attempt.f.equals("acquire") ? Math.max(maxAcquiredToken, resultToken) : maxAcquiredToken;
+      maxKnownToken = Math.max(maxKnownToken, resultToken);
     }
   }
 
   /** Lets an acquire return a token that another acquire had returned before it began. */
   @Override
   boolean falsify(OpenOperation attempt) {
-    if (!attempt.f.equals("acquire") || attempt.failed || attempt.certain == 0) {
+    if (!attempt.f.equals("acquire") || attempt.failed || attempt.knownAtInvocation == 0) {
       return false;
     }
-    attempt.result = attempt.certain;
+    attempt.result = attempt.knownAtInvocation;
     return true;
   }
 }

@@ -12,10 +12,10 @@ final class SimulatedMapEntry extends SimulatedObject {
   private @Nullable Object content;
 
   /** Values of puts that have returned, with the event at which they did; the latest last. */
-  private final ArrayDeque<Map.Entry<Object, Long>> put = new ArrayDeque<>();
+  private final ArrayDeque<Map.Entry<Object, Long>> completedPuts = new ArrayDeque<>();
 
   /** The latest invocation among all puts and deletes that have returned. */
-  private long overwritten = -1;
+  private long lastWriteInvocation = -1;
 
   SimulatedMapEntry(HistoryShape shape, SplittableRandom random) {
     super(shape, random);
@@ -24,7 +24,7 @@ final class SimulatedMapEntry extends SimulatedObject {
   @Override
   void begin(OpenOperation attempt) {
     int choice = random.nextInt(6);
-    attempt.certain = overwritten;
+    attempt.knownAtInvocation = lastWriteInvocation;
     attempt.f = choice < 3 ? "get" : choice < 5 ? "put" : "delete";
     attempt.argument = attempt.f.equals("put") ? nextValue() : null;
   }
@@ -44,11 +44,11 @@ final class SimulatedMapEntry extends SimulatedObject {
     if (attempt.f.equals("get")) {
       return;
     }
-    overwritten = Math.max(overwritten, attempt.invoked);
+    lastWriteInvocation = Math.max(lastWriteInvocation, attempt.invoked);
     if (attempt.argument != null) {
-      put.add(Map.entry(attempt.argument, event));
-      if (put.size() > REMEMBERED_MAX) {
-        put.removeFirst();
+      completedPuts.add(Map.entry(attempt.argument, event));
+      if (completedPuts.size() > REMEMBERED_MAX) {
+        completedPuts.removeFirst();
       }
     }
   }
@@ -56,8 +56,10 @@ final class SimulatedMapEntry extends SimulatedObject {
   /** Lets a get return a value that was certainly overwritten before the get began. */
   @Override
   boolean falsify(OpenOperation attempt) {
-    Map.Entry<Object, Long> oldest = put.peekFirst();
-    if (!attempt.f.equals("get") || oldest == null || oldest.getValue() >= attempt.certain) {
+    Map.Entry<Object, Long> oldest = completedPuts.peekFirst();
+    if (!attempt.f.equals("get")
+        || oldest == null
+        || oldest.getValue() >= attempt.knownAtInvocation) {
       return false;
     }
     attempt.result = oldest.getKey();

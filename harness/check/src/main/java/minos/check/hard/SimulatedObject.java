@@ -30,7 +30,7 @@ abstract class SimulatedObject {
   /**
    * Ends the operation.
    *
-   * @param event at which it returns
+   * @param event the index of its completion
    */
   abstract void end(OpenOperation attempt, long event);
 

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class SimulatedQueue extends SimulatedObject {
   /** An odd factor, so that different numbers give different priorities. */
-  private static final long SCATTER = 2_654_435_761L;
+  private static final long PRIORITY_MULTIPLIER = 2_654_435_761L;
 
   private static final long PRIORITIES = 1L << 32;
   private static final long NEVER = Long.MAX_VALUE;
@@ -24,12 +24,12 @@ final class SimulatedQueue extends SimulatedObject {
   private final TreeMap<Long, Item> content = new TreeMap<>();
 
   /** The value that each open operation added or removed. */
-  private final Map<OpenOperation, Item> open = new HashMap<>();
+  private final Map<OpenOperation, Item> itemByOperation = new HashMap<>();
 
   private long added;
   private int pendingTakes;
   private boolean anyCrashed;
-  private @Nullable Object takenLast;
+  private @Nullable Object lastRemoved;
 
   /** A value, and when its addition began and ended. */
   private static final class Item {
@@ -56,7 +56,8 @@ final class SimulatedQueue extends SimulatedObject {
       pendingTakes++;
     } else {
       attempt.f = isStack ? "push" : "enqueue";
-      attempt.argument = hasPriorities ? nextValue() * SCATTER % PRIORITIES : nextValue();
+      attempt.argument =
+          hasPriorities ? nextValue() * PRIORITY_MULTIPLIER % PRIORITIES : nextValue();
     }
   }
 
@@ -65,7 +66,7 @@ final class SimulatedQueue extends SimulatedObject {
     if (attempt.argument instanceof Long value) {
       attempt.result = value;
       Item item = new Item(attempt.invoked, value);
-      open.put(attempt, item);
+      itemByOperation.put(attempt, item);
       content.put(hasPriorities ? value : isStack ? -added++ : added++, item);
       return;
     }
@@ -73,49 +74,52 @@ final class SimulatedQueue extends SimulatedObject {
     Map.Entry<Long, Item> first = content.pollFirstEntry();
     if (first != null) {
       attempt.result = first.getValue().value;
-      open.put(attempt, first.getValue());
+      itemByOperation.put(attempt, first.getValue());
     }
   }
 
   @Override
   void end(OpenOperation attempt, long event) {
-    Item item = open.remove(attempt);
+    Item item = itemByOperation.remove(attempt);
     if (item != null && attempt.argument != null) {
       item.returned = event;
     } else if (item != null) {
-      takenLast = attempt.result;
+      lastRemoved = attempt.result;
     }
   }
 
   /**
-   * Makes a removal return a value that certainly has to be removed later. If that is uncertain,
-   * since there are few values or, unless the queue is FIFO, some operation has an unknown outcome,
-   * it returns a value that was removed before.
+   * Makes a removal return a value that certainly has to be removed later. That is uncertain if
+   * there are few values, or if the queue is not FIFO and some outcome is unknown; then the removal
+   * returns an already removed value instead.
    */
   @Override
   boolean falsify(OpenOperation attempt) {
-    Item own = open.get(attempt);
-    if (attempt.argument != null || own == null) {
+    Item removed = itemByOperation.get(attempt);
+    if (attempt.argument != null || removed == null) {
       return false;
     }
     boolean isFifo = !isStack && !hasPriorities;
     if ((anyCrashed && !isFifo) || content.size() <= 2 * shape.processes()) {
-      boolean isTwice = shape.values() == 0 && takenLast != null;
-      attempt.result = isTwice ? takenLast : attempt.result;
-      return isTwice;
+      boolean canDuplicate = shape.values() == 0 && lastRemoved != null;
+      attempt.result = canDuplicate ? lastRemoved : attempt.result;
+      return canDuplicate;
     }
-    Item later = isFifo ? farBehind(own) : last(attempt);
+    Item later = isFifo ? farBehind(removed) : last(attempt);
     if (later != null) {
       attempt.result = later.value;
-      later.value = own.value;
+      later.value = removed.value;
     }
     return later != null;
   }
 
-  /** A value that was certainly enqueued after this one; null if the one far behind it was not. */
-  private @Nullable Item farBehind(Item own) {
+  /**
+   * A value far behind in the queue, if it was certainly enqueued after the given value; otherwise
+   * null.
+   */
+  private @Nullable Item farBehind(Item removed) {
     Item other = content.values().stream().skip(2L * shape.processes()).findFirst().orElseThrow();
-    return own.returned < other.invoked && other.returned != NEVER ? other : null;
+    return removed.returned < other.invoked && other.returned != NEVER ? other : null;
   }
 
   /** The value that is removed last; null unless another one certainly has to come before it. */

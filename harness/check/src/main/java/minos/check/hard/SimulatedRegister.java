@@ -17,14 +17,14 @@ final class SimulatedRegister extends SimulatedObject {
   /** Values to remember for false results; a long history has millions. */
   private static final int REMEMBERED_MAX = 1_000;
 
-  private final SequencedMap<Object, Long> lastLeft = new LinkedHashMap<>();
+  private final SequencedMap<Object, Long> lastWrittenAt = new LinkedHashMap<>();
 
-  private final Map<Object, Integer> open = new HashMap<>();
+  private final Map<Object, Integer> openWrites = new HashMap<>();
   private @Nullable Object content;
-  private @Nullable Object seen;
+  private @Nullable Object lastRead;
 
   /** The latest invocation among all writes that have returned. */
-  private long overwritten = -1;
+  private long lastWriteInvocation = -1;
 
   SimulatedRegister(HistoryShape shape, SplittableRandom random) {
     super(shape, random);
@@ -33,8 +33,8 @@ final class SimulatedRegister extends SimulatedObject {
   @Override
   void begin(OpenOperation attempt) {
     int choice = random.nextInt(10);
-    Object old = random.nextInt(10) < 6 ? content : seen;
-    attempt.certain = overwritten;
+    Object old = random.nextInt(10) < 6 ? content : lastRead;
+    attempt.knownAtInvocation = lastWriteInvocation;
     if (choice < 5) {
       attempt.f = "read";
       return;
@@ -43,10 +43,10 @@ final class SimulatedRegister extends SimulatedObject {
     boolean swaps = choice >= 8 && old != null;
     attempt.f = swaps ? "cas" : "write";
     attempt.argument = swaps ? List.of(Objects.requireNonNull(old), value) : value;
-    open.merge(value, 1, Integer::sum);
+    openWrites.merge(value, 1, Integer::sum);
   }
 
-  private static Object left(OpenOperation attempt) {
+  private static Object writtenValue(OpenOperation attempt) {
     return Objects.requireNonNull(
         attempt.argument instanceof List<?> pair ? pair.get(1) : attempt.argument);
   }
@@ -62,22 +62,23 @@ final class SimulatedRegister extends SimulatedObject {
       attempt.failed = true;
       return;
     }
-    content = left(attempt);
+    content = writtenValue(attempt);
   }
 
   @Override
   void end(OpenOperation attempt, long event) {
     if (attempt.f.equals("read")) {
-      seen = attempt.result;
+      lastRead = attempt.result;
       return;
     }
-    open.computeIfPresent(left(attempt), (value, count) -> count == 1 ? null : count - 1);
+    openWrites.computeIfPresent(
+        writtenValue(attempt), (value, count) -> count == 1 ? null : count - 1);
     if (!attempt.failed) {
-      lastLeft.put(left(attempt), event);
-      if (lastLeft.size() > REMEMBERED_MAX) {
-        lastLeft.pollFirstEntry();
+      lastWrittenAt.put(writtenValue(attempt), event);
+      if (lastWrittenAt.size() > REMEMBERED_MAX) {
+        lastWrittenAt.pollFirstEntry();
       }
-      overwritten = Math.max(overwritten, attempt.invoked);
+      lastWriteInvocation = Math.max(lastWriteInvocation, attempt.invoked);
     }
   }
 
@@ -87,11 +88,11 @@ final class SimulatedRegister extends SimulatedObject {
     if (!attempt.f.equals("read")) {
       return false;
     }
-    for (Map.Entry<Object, Long> left : lastLeft.entrySet()) {
-      if (!open.containsKey(left.getKey())
-          && left.getValue() < attempt.certain
-          && !left.getKey().equals(attempt.result)) {
-        attempt.result = left.getKey();
+    for (Map.Entry<Object, Long> write : lastWrittenAt.entrySet()) {
+      if (!openWrites.containsKey(write.getKey())
+          && write.getValue() < attempt.knownAtInvocation
+          && !write.getKey().equals(attempt.result)) {
+        attempt.result = write.getKey();
         return true;
       }
     }

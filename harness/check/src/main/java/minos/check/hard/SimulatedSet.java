@@ -12,15 +12,16 @@ import java.util.SplittableRandom;
  */
 final class SimulatedSet extends SimulatedObject {
   private static final long UNSURE = -1;
-  private static final int ELEMENT_OPERATIONS = 50;
+  private static final int OPERATIONS_PER_ELEMENT = 50;
 
-  private final int elements = Math.max(4, shape.operations() / shape.keys() / ELEMENT_OPERATIONS);
-  private final Map<Object, Element> known = new HashMap<>();
+  private final int elements =
+      Math.max(4, shape.operations() / shape.keys() / OPERATIONS_PER_ELEMENT);
+  private final Map<Object, Element> stateByElement = new HashMap<>();
 
   /** What is known of one element. */
   private static final class Element {
-    boolean inside;
-    int open;
+    boolean isPresent;
+    int openUpdates;
     boolean overlapped;
     boolean everCrashed;
     long updates;
@@ -31,7 +32,8 @@ final class SimulatedSet extends SimulatedObject {
   }
 
   private Element element(OpenOperation attempt) {
-    return known.computeIfAbsent(Objects.requireNonNull(attempt.argument), is -> new Element());
+    return stateByElement.computeIfAbsent(
+        Objects.requireNonNull(attempt.argument), is -> new Element());
   }
 
   @Override
@@ -45,12 +47,12 @@ final class SimulatedSet extends SimulatedObject {
         };
     Element element = element(attempt);
     if (attempt.f.equals("contains")) {
-      boolean sure = element.open == 0 && !element.overlapped && !element.everCrashed;
-      attempt.certain = sure ? element.updates : UNSURE;
+      boolean sure = element.openUpdates == 0 && !element.overlapped && !element.everCrashed;
+      attempt.knownAtInvocation = sure ? element.updates : UNSURE;
       return;
     }
-    element.overlapped = element.open > 0;
-    element.open++;
+    element.overlapped = element.openUpdates > 0;
+    element.openUpdates++;
     element.updates++;
     element.everCrashed |= attempt.crashes;
   }
@@ -58,17 +60,17 @@ final class SimulatedSet extends SimulatedObject {
   @Override
   void apply(OpenOperation attempt) {
     Element element = element(attempt);
-    boolean inside = element.inside;
+    boolean isPresent = element.isPresent;
     boolean adds = attempt.f.equals("add");
-    boolean said = adds != inside;
-    element.inside = adds || (inside && !attempt.f.equals("remove"));
-    attempt.result = List.of(Objects.requireNonNull(attempt.argument), said);
+    boolean result = adds != isPresent;
+    element.isPresent = adds || (isPresent && !attempt.f.equals("remove"));
+    attempt.result = List.of(Objects.requireNonNull(attempt.argument), result);
   }
 
   @Override
   void end(OpenOperation attempt, long event) {
     if (!attempt.f.equals("contains")) {
-      element(attempt).open--;
+      element(attempt).openUpdates--;
     }
   }
 
@@ -77,11 +79,11 @@ final class SimulatedSet extends SimulatedObject {
   boolean falsify(OpenOperation attempt) {
     Element element = element(attempt);
     if (!attempt.f.equals("contains")
-        || attempt.certain <= 0
-        || attempt.certain != element.updates) {
+        || attempt.knownAtInvocation <= 0
+        || attempt.knownAtInvocation != element.updates) {
       return false;
     }
-    attempt.result = List.of(Objects.requireNonNull(attempt.argument), !element.inside);
+    attempt.result = List.of(Objects.requireNonNull(attempt.argument), !element.isPresent);
     return true;
   }
 }

@@ -30,7 +30,7 @@ public final class Linearizability implements Checker {
   /**
    * How each object is checked.
    *
-   * @param name of the verdict; that on an object adds its key
+   * @param name the name of the verdict; an object's verdict appends its key
    * @param acceptsUnread whether an object is valid if no operation observed its state; otherwise
    *     unknown
    * @param onlySearch whether to skip the specialized algorithms
@@ -113,13 +113,14 @@ public final class Linearizability implements Checker {
     if (columns.keys() == 0 && options.acceptsUnread() && !columns.isEmpty()) {
       return Verdict.valid(name());
     }
-    CallsByObject layout = new CallsByObject(model, columns);
-    ObjectCheckScheduler scheduler = new ObjectCheckScheduler(layout, budget, threads, options);
+    CallsByObject callsByObject = new CallsByObject(model, columns);
+    ObjectCheckScheduler scheduler =
+        new ObjectCheckScheduler(callsByObject, budget, threads, options);
     Verdict verdict = Verdict.of(name(), scheduler.check());
     // A model that is still busy would not answer in time.
     return scheduler.isAbandoned() && verdict.validity() == Validity.UNKNOWN
         ? verdict
-        : Verdicts.confirm(model, verdict);
+        : Verdicts.unknownIfModelFailed(model, verdict);
   }
 
   /**
@@ -133,6 +134,6 @@ public final class Linearizability implements Checker {
         new SearchBudget(budget.time().toNanos(), budget, budget.limits().memoryBytes());
     return new WitnessSearch(
             new CallsByObject(model, columns), object, searchBudget, options.onlySearch())
-        .verified();
+        .findAndVerify();
   }
 }

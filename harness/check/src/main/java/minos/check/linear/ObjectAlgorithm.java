@@ -26,16 +26,17 @@ import minos.model.OneValue;
  */
 sealed interface ObjectAlgorithm {
   /** For a register whose values are written once. */
-  record Zones(RegisterCalls values, ZoneCheck zones) implements ObjectAlgorithm {}
+  record Zones(RegisterCalls registerCalls, ZoneCheck zones) implements ObjectAlgorithm {}
 
   /** For a string that grows by appends, as calls on a register. */
-  record Appends(RegisterCalls values, Optional<ZoneCheck> zones) implements ObjectAlgorithm {}
+  record Appends(RegisterCalls registerCalls, Optional<ZoneCheck> zones)
+      implements ObjectAlgorithm {}
 
   /** Finds an order, but does not say why there is none. */
   record Scheduling(OrderFinder finder, SearchInput input) implements ObjectAlgorithm {}
 
   /** For a set: a search for each element. */
-  record Elementwise(Calls calls, ElementwiseSetSearch parts) implements ObjectAlgorithm {}
+  record Elementwise(Calls calls, ElementwiseSetSearch search) implements ObjectAlgorithm {}
 
   /** For etcd: a search that is guided by the revisions. */
   record Revisions(SearchInput guided) implements ObjectAlgorithm {}
@@ -46,56 +47,59 @@ sealed interface ObjectAlgorithm {
   /** The general search. */
   record Search(SearchInput input) implements ObjectAlgorithm {}
 
-  static ObjectAlgorithm of(CallsByObject layout, int key, boolean onlySearch) {
-    Optional<ObjectAlgorithm> faster = onlySearch ? Optional.empty() : faster(layout, key);
-    return faster.orElseGet(() -> new Search(layout.searchInput(key)));
+  static ObjectAlgorithm of(CallsByObject callsByObject, int key, boolean onlySearch) {
+    Optional<ObjectAlgorithm> faster = onlySearch ? Optional.empty() : faster(callsByObject, key);
+    return faster.orElseGet(() -> new Search(callsByObject.searchInput(key)));
   }
 
-  private static Optional<ObjectAlgorithm> faster(CallsByObject layout, int key) {
-    return switch (layout.model()) {
+  private static Optional<ObjectAlgorithm> faster(CallsByObject callsByObject, int key) {
+    return switch (callsByObject.model()) {
       case OneValue one ->
-          layout
-              .valueCalls(key)
+          callsByObject
+              .registerCalls(key)
               .map(ObjectAlgorithm::ofRegister)
-              .or(() -> layout.textCalls(key).map(it -> new Appends(it, ZoneCheck.of(it))));
+              .or(() ->
+                  callsByObject
+                      .appendsAsRegisterCalls(key)
+                      .map(it -> new Appends(it, ZoneCheck.of(it))));
       case Elements set -> {
-        Calls calls = layout.callsWithoutUnknown(key, "contains");
-        yield ElementwiseSetSearch.of(calls).map(parts -> new Elementwise(calls, parts));
+        Calls calls = callsByObject.callsWithoutUnknown(key, "contains");
+        yield ElementwiseSetSearch.of(calls).map(search -> new Elementwise(calls, search));
       }
-      case EtcdStore store -> Optional.of(new Revisions(guided(layout, key)));
+      case EtcdStore store -> Optional.of(new Revisions(guided(callsByObject, key)));
       case FencedLock lock ->
-          FencedLockAlgorithm.of(layout.callsWithoutUnknown(key, "read"))
-              .map(finder -> new Scheduling(finder, layout.searchInput(key)));
-      default -> SpecializedAlgorithms.of(layout, key).map(Specialized::new);
+          FencedLockAlgorithm.of(callsByObject.callsWithoutUnknown(key, "read"))
+              .map(finder -> new Scheduling(finder, callsByObject.searchInput(key)));
+      default -> SpecializedAlgorithms.of(callsByObject, key).map(Specialized::new);
     };
   }
 
-  private static ObjectAlgorithm ofRegister(RegisterCalls values) {
-    Optional<ZoneCheck> zones = ZoneCheck.of(values);
+  private static ObjectAlgorithm ofRegister(RegisterCalls registerCalls) {
+    Optional<ZoneCheck> zones = ZoneCheck.of(registerCalls);
     if (zones.isPresent()) {
-      return new Zones(values, zones.get());
+      return new Zones(registerCalls, zones.get());
     }
-    Optional<OrderFinder> finder = RepeatedValueAlgorithm.of(values);
+    Optional<OrderFinder> finder = RepeatedValueAlgorithm.of(registerCalls);
     return finder.isPresent()
-        ? new Scheduling(finder.get(), values.searchInput())
-        : new Search(values.searchInput());
+        ? new Scheduling(finder.get(), registerCalls.searchInput())
+        : new Search(registerCalls.searchInput());
   }
 
-  private static SearchInput guided(CallsByObject layout, int key) {
+  private static SearchInput guided(CallsByObject callsByObject, int key) {
     List<Call> calls =
-        Arrays.stream(layout.searchInput(key).calls().op())
-            .mapToObj(op -> CallsByObject.call(layout.columns(), op))
+        Arrays.stream(callsByObject.searchInput(key).calls().op())
+            .mapToObj(op -> CallsByObject.call(callsByObject.columns(), op))
             .toList();
-    return new CallsByObject(new GuidedEtcdStore(calls), layout.columns()).searchInput(key);
+    return new CallsByObject(new GuidedEtcdStore(calls), callsByObject.columns()).searchInput(key);
   }
 
   /** Whether the result of some completed call depends on the state. */
   default boolean observes() {
     return switch (this) {
-      case Zones it -> it.values().observes();
-      case Appends it -> it.values().observes();
+      case Zones it -> it.registerCalls().observes();
+      case Appends it -> it.registerCalls().observes();
       case Scheduling it -> it.input().observes();
-      case Elementwise it -> it.parts().observes();
+      case Elementwise it -> it.search().observes();
       case Revisions it -> it.guided().observes();
       case Specialized it -> it.algorithm().observes();
       case Search it -> it.input().observes();

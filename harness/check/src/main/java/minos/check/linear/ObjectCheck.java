@@ -33,22 +33,22 @@ import minos.history.Operation;
 /**
  * Checks one object: with a fast algorithm if there is one for its operations, otherwise by search.
  *
- * @param name of the verdict
- * @param key number of the object
+ * @param name the name of the verdict
+ * @param key the number of the object
  */
 record ObjectCheck(
     String name,
-    CallsByObject layout,
+    CallsByObject callsByObject,
     int key,
     SearchBudget budget,
     Linearizability.Options options) {
-  private static final int SHORT = 256;
+  private static final int SHORT_HISTORY_CALLS = 256;
   private static final int STEPS_TO_EXPLAIN = 1_000;
 
   Verdict check() {
     try {
-      ObjectAlgorithm algorithm = ObjectAlgorithm.of(layout, key, options.onlySearch());
-      Verdict verdict = by(algorithm);
+      ObjectAlgorithm algorithm = ObjectAlgorithm.of(callsByObject, key, options.onlySearch());
+      Verdict verdict = checkWith(algorithm);
       return verdict.validity() == Validity.VALID
               && !options.acceptsUnread()
               && !algorithm.observes()
@@ -59,15 +59,15 @@ record ObjectCheck(
     }
   }
 
-  private Verdict by(ObjectAlgorithm algorithm) {
+  private Verdict checkWith(ObjectAlgorithm algorithm) {
     return switch (algorithm) {
-      case ObjectAlgorithm.Zones it -> byZones(it.values(), it.zones());
-      case ObjectAlgorithm.Appends it -> byTexts(it.values(), it.zones());
-      case ObjectAlgorithm.Scheduling it -> byOrders(it.finder(), it.input());
-      case ObjectAlgorithm.Elementwise it -> byElements(it.parts());
+      case ObjectAlgorithm.Zones it -> byZones(it.registerCalls(), it.zones());
+      case ObjectAlgorithm.Appends it -> byAppends(it.registerCalls(), it.zones());
+      case ObjectAlgorithm.Scheduling it -> byOrderFinder(it.finder(), it.input());
+      case ObjectAlgorithm.Elementwise it -> byElements(it.search());
       case ObjectAlgorithm.Revisions it -> byRevisions(it.guided());
-      case ObjectAlgorithm.Specialized it -> specially(it.algorithm());
-      case ObjectAlgorithm.Search it -> searched(it.input());
+      case ObjectAlgorithm.Specialized it -> bySpecialized(it.algorithm());
+      case ObjectAlgorithm.Search it -> search(it.input());
     };
   }
 
@@ -75,26 +75,27 @@ record ObjectCheck(
     return Verdict.invalid(name, "No order explains it.");
   }
 
-  private Verdict invalid(Counterexample bare) {
-    Columns columns = layout.columns();
+  private Verdict invalid(Counterexample unexplained) {
+    Columns columns = callsByObject.columns();
     Counterexample found =
-        bare.certificate() instanceof Certificate.Unfounded finding
+        unexplained.certificate() instanceof Certificate.Unfounded finding
             ? new Counterexample(
-                bare.refused(),
-                bare.possible(),
-                ValueOriginFinder.named(columns, layout.operations(key), finding))
-            : bare;
+                unexplained.refused(),
+                unexplained.possible(),
+                ValueOriginFinder.withOrigin(columns, callsByObject.operations(key), finding))
+            : unexplained;
     return Verdict.invalid(
         name,
         found.explained(
-            layout.model(), () -> layout.operations(key).mapToObj(columns::operation).toList()));
+            callsByObject.model(),
+            () -> callsByObject.operations(key).mapToObj(columns::operation).toList()));
   }
 
   /**
-   * Checks an object with an algorithm that does not say why there is no order. In a short history
-   * the search does; in a long one the algorithm finds the first event that shows it.
+   * Checks an object with an algorithm that cannot explain a violation. For a short history, the
+   * search explains it; for a long history, the algorithm finds the first event that shows it.
    */
-  private Verdict byOrders(OrderFinder finder, SearchInput input) {
+  private Verdict byOrderFinder(OrderFinder finder, SearchInput input) {
     int last = finder.calls().events().length - 1;
     if (finder.order(last).isPresent()) {
       return Verdict.valid(name);
@@ -102,49 +103,51 @@ record ObjectCheck(
     if (options.brief()) {
       return invalid();
     }
-    if (input.calls().size() <= SHORT) {
-      return searched(input);
+    if (input.calls().size() <= SHORT_HISTORY_CALLS) {
+      return search(input);
     }
-    int event = FirstContradictionFinder.where(last, probe -> finder.order(probe).isEmpty());
+    int event = FirstContradictionFinder.firstWhere(last, probe -> finder.order(probe).isEmpty());
     int op = finder.calls().op()[finder.calls().events()[event] >> 1];
     int refused = Arrays.binarySearch(input.calls().op(), op);
     return invalid(refutation(input, new SearchResult.Refused(refused, List.of())).explain(budget));
   }
 
   /**
-   * Checks an object with appends to a text by means of the equivalent calls on a register. An
-   * explanation for people has to name appends, so the search looks for it; if that takes too long,
-   * the verdict only names the operations.
+   * Checks appends to a string by means of the equivalent calls on a register. An explanation for
+   * people has to name appends, so the search looks for it; if that takes too long, the verdict
+   * only names the operations.
    */
-  private Verdict byTexts(RegisterCalls texts, Optional<ZoneCheck> zones) {
-    SearchInput input = texts.searchInput();
+  private Verdict byAppends(RegisterCalls registerCalls, Optional<ZoneCheck> zones) {
+    SearchInput input = registerCalls.searchInput();
     boolean isValid =
         zones.isPresent()
             ? zones.get().contradiction().isEmpty()
-            : LinearizationSearch.search(input.calls(), input.steps(), budget)
-                instanceof SearchResult.Explained;
+            : LinearizationSearch.search(input.calls(), input.transitions(), budget)
+                instanceof SearchResult.Linearizable;
     if (isValid) {
       return Verdict.valid(name);
     }
     if (zones.isEmpty()) {
       return bySearch();
     }
-    return explainedOr(input.calls().size(), () -> ofTexts(input, zones.get()));
+    return explainedOr(input.calls().size(), () -> appendCounterexample(input, zones.get()));
   }
 
-  private Counterexample ofTexts(SearchInput input, ZoneCheck zones) {
+  private Counterexample appendCounterexample(SearchInput input, ZoneCheck zones) {
     ZoneRefutation.Refuted found =
-        ZoneRefutation.refuted(input, zones, zones.contradiction().orElseThrow(), budget);
+        ZoneRefutation.findEarliest(input, zones, zones.contradiction().orElseThrow(), budget);
     return noOrder(
         input.calls().operation(found.refused().call()),
         "the texts that were read show the order of the appends",
         input.calls().operations(found.core()));
   }
 
-  /** Searches with what the revisions tell. That decides, but only the plain search explains. */
+  /**
+   * Decides with a search guided by the revisions; only the plain search can explain a violation.
+   */
   private Verdict byRevisions(SearchInput input) {
-    return switch (LinearizationSearch.search(input.calls(), input.steps(), budget)) {
-      case SearchResult.Explained() -> Verdict.valid(name);
+    return switch (LinearizationSearch.search(input.calls(), input.transitions(), budget)) {
+      case SearchResult.Linearizable() -> Verdict.valid(name);
       case SearchResult.Exhausted exhausted ->
           Verdict.unknown(name, exhausted.reason(input.calls(), budget));
       case SearchResult.Refused refused ->
@@ -158,16 +161,19 @@ record ObjectCheck(
     };
   }
 
-  /** The verdict on an object that is not linearizable: that of the search, if it ends soon. */
-  private Verdict explainedOr(int calls, Supplier<Counterexample> otherwise) {
+  /**
+   * Explains a known violation with the search if that finishes quickly, and otherwise with the
+   * fallback.
+   */
+  private Verdict explainedOr(int calls, Supplier<Counterexample> fallback) {
     if (options.brief()) {
       return invalid();
     }
-    SearchBudget attempt = budget.attempt(STEPS_TO_EXPLAIN + 2L * calls);
-    Verdict searched = new ObjectCheck(name, layout, key, attempt, options).bySearch();
+    SearchBudget attempt = budget.limitedTo(STEPS_TO_EXPLAIN + 2L * calls);
+    Verdict searched = new ObjectCheck(name, callsByObject, key, attempt, options).bySearch();
     return searched.validity() == Validity.INVALID
         ? searched
-        : Verdict.invalid(name, otherwise.get());
+        : Verdict.invalid(name, fallback.get());
   }
 
   /**
@@ -181,31 +187,31 @@ record ObjectCheck(
         refused, List.of(), new Certificate.Told("no order", core, evidence, true));
   }
 
-  private Verdict byElements(ElementwiseSetSearch parts) {
+  private Verdict byElements(ElementwiseSetSearch search) {
 
-    ElementwiseSetSearch.Answer answer = parts.check(budget);
+    ElementwiseSetSearch.Answer answer = search.check(budget);
     return answer
-        .refuted()
+        .counterexample()
         .map(this::invalid)
-        .or(() -> answer.unknown().map(why -> Verdict.unknown(name, why)))
+        .or(() -> answer.unknownReason().map(why -> Verdict.unknown(name, why)))
         .orElseGet(() -> Verdict.valid(name));
   }
 
-  private Verdict specially(SpecializedAlgorithm special) {
+  private Verdict bySpecialized(SpecializedAlgorithm algorithm) {
 
-    Calls calls = special.calls();
-    Optional<SpecializedAlgorithm.Contradiction> clash =
-        special.contradiction(calls.events().length - 1);
-    if (clash.isEmpty()) {
+    Calls calls = algorithm.calls();
+    Optional<SpecializedAlgorithm.Contradiction> contradiction =
+        algorithm.contradiction(calls.events().length - 1);
+    if (contradiction.isEmpty()) {
       return Verdict.valid(name);
     }
     if (options.brief()) {
       return invalid();
     }
-    int event = firstEvent(calls, special, clash.get());
-    SpecializedAlgorithm.Contradiction first = special.contradiction(event).orElseThrow();
+    int event = firstEvent(calls, algorithm, contradiction.get());
+    SpecializedAlgorithm.Contradiction first = algorithm.contradiction(event).orElseThrow();
     List<String> possible =
-        List.of(ObjectStateText.after(layout.model(), calls, special.order(event - 1)));
+        List.of(ObjectStateText.after(callsByObject.model(), calls, algorithm.order(event - 1)));
     return invalid(
         new Counterexample(
             calls.operation(calls.events()[event] >> 1), possible, first.certificate()));
@@ -216,15 +222,17 @@ record ObjectCheck(
    * return in the known contradiction.
    */
   private static int firstEvent(
-      Calls calls, SpecializedAlgorithm special, SpecializedAlgorithm.Contradiction clash) {
+      Calls calls,
+      SpecializedAlgorithm algorithm,
+      SpecializedAlgorithm.Contradiction contradiction) {
     int end = calls.events().length - 1;
-    int guess = FirstContradictionFinder.lastReturn(calls, clash.core(), end);
-    IntPredicate contradicts = probe -> special.contradiction(probe).isPresent();
-    return FirstContradictionFinder.where(contradicts.test(guess) ? guess : end, contradicts);
+    int guess = FirstContradictionFinder.lastReturn(calls, contradiction.core(), end);
+    IntPredicate contradicts = probe -> algorithm.contradiction(probe).isPresent();
+    return FirstContradictionFinder.firstWhere(contradicts.test(guess) ? guess : end, contradicts);
   }
 
   private Verdict bySearch() {
-    return searched(layout.searchInput(key));
+    return search(callsByObject.searchInput(key));
   }
 
   private Verdict byZones(RegisterCalls values, ZoneCheck zones) {
@@ -237,23 +245,23 @@ record ObjectCheck(
     }
     SearchInput input = values.searchInput();
     ZoneRefutation.Refuted found =
-        ZoneRefutation.refuted(input, zones, contradiction.get(), budget);
+        ZoneRefutation.findEarliest(input, zones, contradiction.get(), budget);
     return invalid(refutation(input, found.refused()).explain(found.core()));
   }
 
-  private Verdict searched(SearchInput input) {
-    return switch (LinearizationSearch.search(input.calls(), input.steps(), budget)) {
-      case SearchResult.Explained() -> Verdict.valid(name);
+  private Verdict search(SearchInput input) {
+    return switch (LinearizationSearch.search(input.calls(), input.transitions(), budget)) {
+      case SearchResult.Linearizable() -> Verdict.valid(name);
       case SearchResult.Exhausted exhausted ->
           Verdict.unknown(name, exhausted.reason(input.calls(), budget));
       case SearchResult.Refused refused when options.brief() -> invalid();
-      case SearchResult.Refused refused when input.steps().isOpaque() ->
+      case SearchResult.Refused refused when input.transitions().isOpaque() ->
           Verdict.invalid(name, new OpaqueRefutation(input, refused, budget).explain());
       case SearchResult.Refused refused -> invalid(refutation(input, refused).explain(budget));
     };
   }
 
   private RefutationFinder refutation(SearchInput input, SearchResult.Refused refused) {
-    return new RefutationFinder(layout.model(), input.calls(), input.steps(), refused);
+    return new RefutationFinder(callsByObject.model(), input.calls(), input.transitions(), refused);
   }
 }

@@ -17,50 +17,50 @@ import minos.model.Models;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Checks all objects of a history, several at the same time, within one time limit. The number of
- * threads does not change what fits in memory: each object first gets a part of it, and those that
- * need more are checked again one by one with all of it.
+ * Checks all objects of a history in parallel, within one time limit. The number of threads does
+ * not change what fits in memory: each object first gets a fixed share of the memory, and objects
+ * that need more are checked again one by one with all memory.
  */
 final class ObjectCheckScheduler {
-  private static final int PARTS = 8;
+  private static final int MEMORY_SHARES = 8;
 
   /**
    * Searches may use the heap size divided by this number, since a growing table needs twice its
    * size.
    */
-  private static final int HEAP_PART = 4;
+  private static final int HEAP_DIVISOR = 4;
 
   private final Columns columns;
-  private final CallsByObject layout;
+  private final CallsByObject callsByObject;
   private final Budget budget;
   private final int threads;
   private final Linearizability.Options options;
-  private final long begun;
+  private final long startNanos;
   private final long memoryBytes;
   private final AtomicReferenceArray<@Nullable Verdict> verdicts;
-  private final boolean[] isLate;
+  private final boolean[] needsRetry;
   private volatile boolean isAbandoned;
 
   ObjectCheckScheduler(
-      CallsByObject layout, Budget budget, int threads, Linearizability.Options options) {
-    this.columns = layout.columns();
-    this.layout = layout;
+      CallsByObject callsByObject, Budget budget, int threads, Linearizability.Options options) {
+    this.columns = callsByObject.columns();
+    this.callsByObject = callsByObject;
     this.budget = budget;
     this.threads = threads;
     this.options = options;
-    begun = budget.nanoClock().getAsLong();
+    startNanos = budget.nanoClock().getAsLong();
     long heap = Runtime.getRuntime().maxMemory();
-    memoryBytes = Math.min(budget.limits().memoryBytes(), heap / HEAP_PART);
+    memoryBytes = Math.min(budget.limits().memoryBytes(), heap / HEAP_DIVISOR);
     verdicts = new AtomicReferenceArray<>(columns.keys());
-    isLate = new boolean[columns.keys()];
+    needsRetry = new boolean[columns.keys()];
   }
 
   /** Returns a verdict for each object. */
   List<Verdict> check() {
-    if (Models.isBuiltIn(layout.model())) {
+    if (Models.isBuiltIn(callsByObject.model())) {
       checkAll();
     } else {
-      isAbandoned = !TimeLimitedTask.run(this::checkAll, () -> left() == 0);
+      isAbandoned = !TimeLimitedTask.run(this::checkAll, () -> remainingNanos() == 0);
     }
     return IntStream.range(0, verdicts.length())
         .mapToObj(
@@ -92,26 +92,26 @@ final class ObjectCheckScheduler {
    */
   private void checkAll() {
     if (columns.keys() == 1) {
-      check(0, left(), memoryBytes);
+      check(0, remainingNanos(), memoryBytes);
       return;
     }
-    int[] all = Indices.sorted(columns.keys(), layout::events);
+    int[] all = Indices.sorted(columns.keys(), callsByObject::eventCount);
 
     ParallelLoop.each(
         all.length,
         Math.min(threads, all.length),
         at -> {
-          int turns = (all.length - at + threads - 1) / threads;
-          check(all[at], left() / turns / 2, memoryBytes / PARTS);
+          int remainingRounds = (all.length - at + threads - 1) / threads;
+          check(all[at], remainingNanos() / remainingRounds / 2, memoryBytes / MEMORY_SHARES);
         });
-    int[] late = Arrays.stream(all).filter(object -> isLate[object]).toArray();
-    for (int at = 0; at < late.length; at++) {
-      check(late[at], left() / (late.length - at), memoryBytes);
+    int[] retries = Arrays.stream(all).filter(object -> needsRetry[object]).toArray();
+    for (int at = 0; at < retries.length; at++) {
+      check(retries[at], remainingNanos() / (retries.length - at), memoryBytes);
     }
   }
 
-  private long left() {
-    return Math.max(0, budget.time().toNanos() - (budget.nanoClock().getAsLong() - begun));
+  private long remainingNanos() {
+    return Math.max(0, budget.time().toNanos() - (budget.nanoClock().getAsLong() - startNanos));
   }
 
   private void check(int object, long nanos, long bytes) {
@@ -121,11 +121,11 @@ final class ObjectCheckScheduler {
     String name = name(object);
     SearchBudget searchBudget = new SearchBudget(nanos, budget, bytes);
     try {
-      Verdict verdict = new ObjectCheck(name, layout, object, searchBudget, options).check();
+      Verdict verdict = new ObjectCheck(name, callsByObject, object, searchBudget, options).check();
       verdicts.set(object, verdict);
-      isLate[object] =
+      needsRetry[object] =
           verdict.validity() == Validity.UNKNOWN
-              && (searchBudget.timeIsUp() || searchBudget.memoryIsUp());
+              && (searchBudget.timeIsUp() || searchBudget.isOutOfMemory());
     } catch (OutOfMemoryError e) {
       verdicts.set(
           object,

@@ -19,42 +19,45 @@ final class ObjectStateText {
   private ObjectStateText() {}
 
   /**
-   * @param order calls on an object that has a specialized algorithm, by number
+   * Describes the state after the given calls.
+   *
+   * @param order the numbers of calls on an object that has a specialized algorithm
    */
   static String after(Model<?> model, Calls calls, int[] order) {
     Columns columns = calls.columns();
-    ArrayDeque<Object> held = new ArrayDeque<>();
+    ArrayDeque<Object> elements = new ArrayDeque<>();
     long count = model instanceof Counter counter ? counter.initialCount() : 0;
     for (int call : order) {
       int op = calls.op()[call];
       Object argument = columns.values().get(columns.argument(op));
       switch (calls.f(call)) {
-        case "dequeue" -> held.pollFirst();
-        case "pop" -> held.pollLast();
+        case "dequeue" -> elements.pollFirst();
+        case "pop" -> elements.pollLast();
         case "read" -> {}
         default -> {
           if (model instanceof Counter) {
             count += Counter.added(calls.f(call), argument).orElse(0L);
           } else if (argument != null) {
-            held.addLast(argument);
+            elements.addLast(argument);
           }
         }
       }
     }
-    return model instanceof Counter ? Long.toString(count) : named(model, held);
+    return model instanceof Counter ? Long.toString(count) : describeElements(model, elements);
   }
 
-  private static String named(Model<?> model, ArrayDeque<Object> held) {
-    Stream<String> all = held.stream().map(String::valueOf);
+  private static String describeElements(Model<?> model, ArrayDeque<Object> elements) {
+    Stream<String> all = elements.stream().map(String::valueOf);
     List<String> names = (model instanceof GrowOnlySet ? all.distinct().sorted() : all).toList();
-    int more = names.size() - NAMED_MAX;
-    if (more <= 0) {
+    int omitted = names.size() - NAMED_MAX;
+    if (omitted <= 0) {
       return names.toString();
     }
-    boolean first = model instanceof FifoQueue;
-    List<String> some = first ? names.subList(0, NAMED_MAX) : names.subList(more, names.size());
-    return first
-        ? "[%s, ... %d more]".formatted(String.join(", ", some), more)
-        : "[%d others, %s]".formatted(more, String.join(", ", some));
+    boolean showsHead = model instanceof FifoQueue;
+    List<String> shown =
+        showsHead ? names.subList(0, NAMED_MAX) : names.subList(omitted, names.size());
+    return showsHead
+        ? "[%s, ... %d more]".formatted(String.join(", ", shown), omitted)
+        : "[%d others, %s]".formatted(omitted, String.join(", ", shown));
   }
 }

@@ -23,8 +23,8 @@ public final class SpecializedAlgorithms {
   private SpecializedAlgorithms() {}
 
   /** Returns the algorithm; empty if there is none, or if the calls do not meet its conditions. */
-  public static Optional<SpecializedAlgorithm> of(CallsByObject layout, int key) {
-    return factory(layout.model()).flatMap(factory -> factory.create(layout, key));
+  public static Optional<SpecializedAlgorithm> of(CallsByObject callsByObject, int key) {
+    return factory(callsByObject.model()).flatMap(factory -> factory.create(callsByObject, key));
   }
 
   /** Whether a model has an algorithm, whatever the calls are. */
@@ -33,7 +33,7 @@ public final class SpecializedAlgorithms {
   }
 
   private interface Factory {
-    Optional<SpecializedAlgorithm> create(CallsByObject layout, int key);
+    Optional<SpecializedAlgorithm> create(CallsByObject callsByObject, int key);
   }
 
   private static Optional<Factory> factory(Model<?> model) {
@@ -55,6 +55,7 @@ public final class SpecializedAlgorithms {
    */
   private static Optional<Factory> factory(
       String read, Function<Calls, Optional<SpecializedAlgorithm>> algorithm) {
-    return Optional.of((layout, key) -> algorithm.apply(layout.callsWithoutUnknown(key, read)));
+    return Optional.of(
+        (callsByObject, key) -> algorithm.apply(callsByObject.callsWithoutUnknown(key, read)));
   }
 }

@@ -11,7 +11,7 @@ import java.util.function.BooleanSupplier;
  * caller.
  */
 final class TimeLimitedTask {
-  /** Also the time that a search gets after the limit, to say how far it has come. */
+  /** Also the grace period after the limit, in which a search can report its progress. */
   private static final long POLL_MILLIS = 100;
 
   private TimeLimitedTask() {}

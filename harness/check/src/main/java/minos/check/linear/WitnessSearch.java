@@ -26,21 +26,23 @@ import minos.history.Operation;
  * @param onlySearch whether to skip the specialized algorithms
  */
 public record WitnessSearch(
-    CallsByObject layout, int key, SearchBudget budget, boolean onlySearch) {
+    CallsByObject callsByObject, int key, SearchBudget budget, boolean onlySearch) {
 
   /** One order for all objects; empty if time or memory ran out. */
   public static Optional<List<Operation>> ofHistory(
       Linearizability checker, Columns columns, Budget budget) {
-    CallsByObject layout = new CallsByObject(checker.model(), columns);
-    SearchBudget whole =
+    CallsByObject callsByObject = new CallsByObject(checker.model(), columns);
+    SearchBudget sharedBudget =
         new SearchBudget(budget.time().toNanos(), budget, budget.limits().memoryBytes());
     SortedMap<Integer, List<Operation>> byMoment = new TreeMap<>();
     for (int key = 0; key < columns.keys(); key++) {
-      Optional<Witness> witness = new WitnessSearch(layout, key, whole, false).verified();
+      Optional<Witness> witness =
+          new WitnessSearch(callsByObject, key, sharedBudget, false).findAndVerify();
       if (witness.isEmpty()) {
         return Optional.empty();
       }
-      // An operation can take effect as soon as it and all before it have begun.
+      // An operation can take effect as soon as it and all its predecessors in the order have
+      // begun.
       int moment = 0;
       for (int op : witness.get().order()) {
         moment = Math.max(moment, columns.invoked(op));
@@ -50,11 +52,12 @@ public record WitnessSearch(
     return Optional.of(byMoment.values().stream().flatMap(List::stream).toList());
   }
 
-  /** Empty if time or memory ran out. */
-  Optional<Witness> verified() {
+  /** Finds an order and verifies it; empty if time or memory ran out. */
+  Optional<Witness> findAndVerify() {
     Optional<Witness> witness = order().map(order -> new Witness(key, order));
     Optional<String> objection =
-        witness.flatMap(new WitnessCheck(layout.model(), layout.columns())::objection);
+        witness.flatMap(
+            new WitnessCheck(callsByObject.model(), callsByObject.columns())::objection);
     if (objection.isPresent()) {
       throw new IllegalStateException(
           "internal error: the order that was found is wrong: " + objection.get());
@@ -63,38 +66,38 @@ public record WitnessSearch(
   }
 
   private Optional<int[]> order() {
-    return switch (ObjectAlgorithm.of(layout, key, onlySearch)) {
-      case ObjectAlgorithm.Zones it -> byZones(it.values().calls(), it.zones());
+    return switch (ObjectAlgorithm.of(callsByObject, key, onlySearch)) {
+      case ObjectAlgorithm.Zones it -> byZones(it.registerCalls().calls(), it.zones());
       case ObjectAlgorithm.Appends it ->
           it.zones().isPresent()
-              ? byZones(it.values().calls(), it.zones().get())
-              : bySearch(it.values().searchInput());
-      case ObjectAlgorithm.Scheduling it -> found(it.finder());
+              ? byZones(it.registerCalls().calls(), it.zones().get())
+              : bySearch(it.registerCalls().searchInput());
+      case ObjectAlgorithm.Scheduling it -> byOrderFinder(it.finder());
       case ObjectAlgorithm.Elementwise it ->
-          it.parts().order(budget).map(order -> operations(it.calls(), order));
+          it.search().order(budget).map(order -> operations(it.calls(), order));
       case ObjectAlgorithm.Revisions it -> bySearch(it.guided());
-      case ObjectAlgorithm.Specialized it -> specially(it.algorithm());
+      case ObjectAlgorithm.Specialized it -> bySpecialized(it.algorithm());
       case ObjectAlgorithm.Search it -> bySearch(it.input());
     };
   }
 
-  private static Optional<int[]> specially(SpecializedAlgorithm special) {
-    Calls calls = special.calls();
-    return Optional.of(operations(calls, special.order(calls.events().length - 1)));
+  private static Optional<int[]> bySpecialized(SpecializedAlgorithm algorithm) {
+    Calls calls = algorithm.calls();
+    return Optional.of(operations(calls, algorithm.order(calls.events().length - 1)));
   }
 
   private static Optional<int[]> byZones(Calls calls, ZoneCheck zones) {
     return Optional.of(operations(calls, zones.order(calls.events().length - 1)));
   }
 
-  private static Optional<int[]> found(OrderFinder finder) {
+  private static Optional<int[]> byOrderFinder(OrderFinder finder) {
     Calls calls = finder.calls();
     return finder.order(calls.events().length - 1).map(order -> operations(calls, order));
   }
 
-  private Optional<int[]> bySearch(CallsByObject.SearchInput judged) {
-    return LinearizationSearch.order(judged.calls(), judged.steps(), budget)
-        .map(order -> operations(judged.calls(), order));
+  private Optional<int[]> bySearch(CallsByObject.SearchInput input) {
+    return LinearizationSearch.order(input.calls(), input.transitions(), budget)
+        .map(order -> operations(input.calls(), order));
   }
 
   private static int[] operations(Calls calls, int[] order) {

@@ -15,69 +15,71 @@ import minos.model.OneValue;
 /**
  * Checks one object while operations arrive, with the best method for it: {@link
  * RecheckingObjectMonitor} if there is a specialized algorithm for its model, otherwise {@link
- * SegmentedObjectMonitor}. Registers are also checked in segments, unless so many operations are
- * open at once that there is never a moment without one.
+ * SegmentedObjectMonitor}. Registers are also checked in segments, unless concurrency is so high
+ * that some operation is always open.
  *
- * <p>What forgotten operations left is removed from later results, see {@link
+ * <p>The effects of discarded operations are removed from later results, see {@link
  * DiscardedOperationEffects}. The inherited fields hold what the current monitor does not know: the
  * events that were skipped or that an earlier monitor checked, a read that lacks elements which the
  * object certainly contains, and that the object was evicted.
  */
 final class AdaptiveObjectMonitor extends ObjectMonitor {
-  private static final int OPEN_MANY = 40;
+  private static final int HIGH_CONCURRENCY = 40;
 
   /** Estimated memory for an object without its elements. */
   private static final long OBJECT_BYTES = 4_000;
 
   private final Map<Integer, Op> open = new HashMap<>();
-  private DiscardedOperationEffects settled;
+  private DiscardedOperationEffects discarded;
   private ObjectMonitor current;
-  private boolean mayWiden;
+  private boolean maySwitchToRechecking;
 
   private boolean isEvicted;
   private long lastIndex;
 
   AdaptiveObjectMonitor(Model<?> model, MonitorLimits limits) {
     super(limits);
-    settled = DiscardedOperationEffects.nothing(model);
-    mayWiden = model instanceof OneValue;
+    discarded = DiscardedOperationEffects.nothing(model);
+    maySwitchToRechecking = model instanceof OneValue;
     current =
         model instanceof Elements || SpecializedAlgorithms.existsFor(model)
-            ? new RecheckingObjectMonitor(settled, limits)
+            ? new RecheckingObjectMonitor(discarded, limits)
             : new SegmentedObjectMonitor<>(model, limits);
   }
 
   @Override
-  void take(Op op) {
-    Op invocation = invocation(op);
+  void accept(Op op) {
+    Op invocation = trackInvocation(op);
     lastIndex = op.index();
-    if (isEvicted && unjudged.isEmpty()) {
+    if (isEvicted && uncheckedReason.isEmpty()) {
       String why = "the object had not been used for long, so its state was removed from memory";
-      unjudged = Optional.of(notChecked(op.index(), why));
+      uncheckedReason = Optional.of(notChecked(op.index(), why));
     }
-    if (isOver()) {
+    if (isFinished()) {
       return;
     }
-    if (settled.has(invocation)) {
-      judged++;
+    if (discarded.isRedundantAdd(invocation)) {
+      checkedEvents++;
       return;
     }
-    Optional<Op> beyond = settled.beyond(op);
-    if (beyond.isEmpty()) {
-      refuse(new Operation(invocation, Optional.of(op)));
+    Optional<Op> stripped = discarded.stripKnown(op);
+    if (stripped.isEmpty()) {
+      reportViolation(new Operation(invocation, Optional.of(op)));
       return;
     }
-    current.take(beyond.get());
-    if (mayWiden && open.size() > OPEN_MANY && current instanceof SegmentedObjectMonitor<?> parts) {
-      mayWiden = false;
-      parts
-          .uncut()
-          .ifPresent(events -> follow(new RecheckingObjectMonitor(settled, limits), events));
+    current.accept(stripped.get());
+    if (maySwitchToRechecking
+        && open.size() > HIGH_CONCURRENCY
+        && current instanceof SegmentedObjectMonitor<?> segmented) {
+      maySwitchToRechecking = false;
+      segmented
+          .eventsIfUncut()
+          .ifPresent(events -> switchTo(new RecheckingObjectMonitor(discarded, limits), events));
     }
-    settle();
+    syncWithRechecking();
   }
 
-  private Op invocation(Op op) {
+  private Op trackInvocation(Op op) {
     if (op.type() == Op.Type.INVOKE) {
       open.put(op.process(), op);
       return op;
@@ -87,43 +89,43 @@ final class AdaptiveObjectMonitor extends ObjectMonitor {
   }
 
   /** Reports a read, unless there was an earlier contradiction. */
-  private void refuse(Operation read) {
+  private void reportViolation(Operation read) {
     close();
     if (violation().isEmpty()) {
       violation = Optional.of(new LinearizabilityViolation(read, List.of(), 0));
     }
   }
 
-  private void follow(ObjectMonitor next, List<Op> events) {
-    judged += current.judged();
+  private void switchTo(ObjectMonitor next, List<Op> events) {
+    checkedEvents += current.checkedEvents();
     observes |= current.observes();
     current = next;
-    events.forEach(current::take);
+    events.forEach(current::accept);
   }
 
   /** Continues in segments if the specialized algorithm does not apply. */
-  private void settle() {
+  private void syncWithRechecking() {
     if (current instanceof RecheckingObjectMonitor rechecking) {
-      settled = rechecking.settled();
+      discarded = rechecking.discarded();
       rechecking
-          .givenBack()
+          .eventsToHandOver()
           .ifPresent(
-              events -> follow(new SegmentedObjectMonitor<>(settled.model(), limits), events));
+              events -> switchTo(new SegmentedObjectMonitor<>(discarded.model(), limits), events));
     }
   }
 
   @Override
-  void look() {
-    current.look();
-    settle();
+  void checkPending() {
+    current.checkPending();
+    syncWithRechecking();
   }
 
   @Override
   void close() {
     current.close();
     if (current instanceof RecheckingObjectMonitor rechecking
-        && rechecking.givenBack().isPresent()) {
-      settle();
+        && rechecking.eventsToHandOver().isPresent()) {
+      syncWithRechecking();
       current.close();
     }
   }
@@ -134,32 +136,32 @@ final class AdaptiveObjectMonitor extends ObjectMonitor {
   }
 
   /** The estimated memory of elements that are stored instead of the operations that added them. */
-  long settledBytes() {
-    return settled.bytes() == 0 ? 0 : OBJECT_BYTES + settled.bytes();
+  long discardedEffectBytes() {
+    return discarded.bytes() == 0 ? 0 : OBJECT_BYTES + discarded.bytes();
   }
 
   /** The estimated memory of a segment that was too hard to check; 0 if there is none. */
   long postponedBytes() {
-    return current instanceof SegmentedObjectMonitor<?> parts ? parts.postponedBytes() : 0;
+    return current instanceof SegmentedObjectMonitor<?> segmented ? segmented.postponedBytes() : 0;
   }
 
   /** Stops checking the object, because its events need too much memory. */
   void giveUp() {
-    if (current instanceof SegmentedObjectMonitor<?> parts && parts.postponedBytes() > 0) {
-      parts.giveUp();
+    if (current instanceof SegmentedObjectMonitor<?> segmented && segmented.postponedBytes() > 0) {
+      segmented.giveUp();
     }
   }
 
   /** Whether all events have been checked and no operation is open. */
-  boolean isExplained() {
-    return open.isEmpty() && isIdle() && violation().isEmpty() && unjudged().isEmpty();
+  boolean isFullyChecked() {
+    return open.isEmpty() && isIdle() && violation().isEmpty() && uncheckedReason().isEmpty();
   }
 
-  /** Forgets the elements of an explained object, so that further operations cannot be checked. */
+  /** Forgets the elements of a fully checked object; further operations on it cannot be checked. */
   void evict() {
     isEvicted = true;
-    settled = DiscardedOperationEffects.nothing(settled.model());
-    follow(new RecheckingObjectMonitor(settled, limits), List.of());
+    discarded = DiscardedOperationEffects.nothing(discarded.model());
+    switchTo(new RecheckingObjectMonitor(discarded, limits), List.of());
   }
 
   /** Index of the last event. */
@@ -178,17 +180,17 @@ final class AdaptiveObjectMonitor extends ObjectMonitor {
    */
   private LinearizabilityViolation asRecorded(LinearizabilityViolation found) {
     Operation refused = found.refused();
-    return settled.bytes() == 0
+    return discarded.bytes() == 0
         ? found
         : new LinearizabilityViolation(
-            new Operation(refused.invocation(), refused.completion().map(settled::whole)),
+            new Operation(refused.invocation(), refused.completion().map(discarded::restoreKnown)),
             List.of(),
-            found.seenNanos());
+            found.detectedNanos());
   }
 
   @Override
-  Optional<String> unjudged() {
-    return unjudged.or(current::unjudged);
+  Optional<String> uncheckedReason() {
+    return uncheckedReason.or(current::uncheckedReason);
   }
 
   @Override
@@ -197,7 +199,7 @@ final class AdaptiveObjectMonitor extends ObjectMonitor {
   }
 
   @Override
-  long judged() {
-    return judged + current.judged();
+  long checkedEvents() {
+    return checkedEvents + current.checkedEvents();
   }
 }

@@ -15,13 +15,14 @@ import minos.model.Model;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What earlier operations have left in an object, after the operations themselves were removed from
- * memory. Later operations are checked as if the object began then, so what reads of a whole set or
- * list found is reduced by the settled elements. Of other objects, only the count of a counter can
- * be stored, and that a stack or a queue is empty again.
+ * The effects of earlier operations on an object, kept after the operations were removed from
+ * memory. Later operations are checked as if the object were new, so the known elements are
+ * stripped from reads of a whole set or list. For other objects, only a counter's value can be
+ * stored, or that a stack or queue is empty again.
  *
- * @param model from which later operations can be checked
- * @param elements of a list in their order, or of a set in ascending order; never changed
+ * @param model the model against which later operations are checked
+ * @param elements the elements of a list in their order, or of a set in ascending order; never
+ *     changed
  */
 @SuppressWarnings("ArrayRecordComponent") // internal to the checkers, never compared
 record DiscardedOperationEffects(Model<?> model, long[] elements) {
@@ -34,41 +35,44 @@ record DiscardedOperationEffects(Model<?> model, long[] elements) {
    * Adds the result of a read, so that the operations before it can be removed; empty if this kind
    * of object does not support that.
    */
-  Optional<DiscardedOperationEffects> and(Object found) {
-    if (model instanceof Counter && found instanceof Long count) {
+  Optional<DiscardedOperationEffects> withRead(Object readResult) {
+    if (model instanceof Counter && readResult instanceof Long count) {
       return Optional.of(nothing(new Counter(count)));
     }
     boolean grows = isSet() || model instanceof ListAppend;
-    if (!(found instanceof List<?> more)
-        || !(more.isEmpty() || (grows && more.stream().allMatch(Long.class::isInstance)))) {
+    if (!(readResult instanceof List<?> newElements)
+        || !(newElements.isEmpty()
+            || (grows && newElements.stream().allMatch(Long.class::isInstance)))) {
       return Optional.empty();
     }
     LongStream all =
-        LongStream.concat(Arrays.stream(elements), more.stream().mapToLong(Long.class::cast));
+        LongStream.concat(
+            Arrays.stream(elements), newElements.stream().mapToLong(Long.class::cast));
     return Optional.of(
         new DiscardedOperationEffects(model, (isSet() ? all.sorted() : all).toArray()));
   }
 
   /** Whether the operation adds an element that a set already contains, and so changes nothing. */
-  boolean has(Op invocation) {
-    return isSet() && invocation.f().equals("add") && placeInSet(invocation.value()) >= 0;
+  boolean isRedundantAdd(Op invocation) {
+    return isSet() && invocation.f().equals("add") && indexInSet(invocation.value()) >= 0;
   }
 
   /**
    * Removes the known elements from the result of a read, so that the check can begin with an empty
    * object; empty if the read lacks such an element.
    */
-  Optional<Op> beyond(Op op) {
-    if (elements.length == 0 || !(found(op) instanceof List<?> all)) {
+  Optional<Op> stripKnown(Op op) {
+    if (elements.length == 0 || !(readResult(op) instanceof List<?> all)) {
       return Optional.of(op);
     }
-    return (isSet() ? restOfSet(all) : restOfList(all)).map(rest -> with(op, rest));
+    return (isSet() ? restOfSet(all) : restOfList(all)).map(rest -> withValue(op, rest));
   }
 
-  /** Converts an operation back; the reverse of {@link #beyond}. */
-  Op whole(Op op) {
-    return elements.length > 0 && found(op) instanceof List<?> more
-        ? with(op, Stream.concat(Arrays.stream(elements).boxed(), more.stream()).toList())
+  /** Converts an operation back; the reverse of {@link #stripKnown}. */
+  Op restoreKnown(Op op) {
+    return elements.length > 0 && readResult(op) instanceof List<?> newElements
+        ? withValue(
+            op, Stream.concat(Arrays.stream(elements).boxed(), newElements.stream()).toList())
         : op;
   }
 
@@ -93,29 +97,29 @@ record DiscardedOperationEffects(Model<?> model, long[] elements) {
   /** Keeps the second occurrence of an element in the result, so that the check reports it. */
   private Optional<List<?>> restOfSet(List<?> all) {
     BitSet seen = new BitSet();
-    List<Object> more = new ArrayList<>();
+    List<Object> newElements = new ArrayList<>();
     for (Object element : all) {
-      int place = placeInSet(element);
+      int place = indexInSet(element);
       if (place < 0 || seen.get(place)) {
-        more.add(element);
+        newElements.add(element);
       } else {
         seen.set(place);
       }
     }
-    return seen.cardinality() == elements.length ? Optional.of(more) : Optional.empty();
+    return seen.cardinality() == elements.length ? Optional.of(newElements) : Optional.empty();
   }
 
-  private int placeInSet(@Nullable Object element) {
+  private int indexInSet(@Nullable Object element) {
     return element instanceof Long number ? Arrays.binarySearch(elements, number) : -1;
   }
 
   /** What a read of the whole object found; null for other operations. */
-  private static @Nullable Object found(Op op) {
+  private static @Nullable Object readResult(Op op) {
     return op.type() == Op.Type.OK && op.f().equals("read") ? op.value() : null;
   }
 
-  private static Op with(Op op, List<?> found) {
+  private static Op withValue(Op op, List<?> readResult) {
     return new Op(
-        op.index(), op.time(), op.process(), op.type(), op.f(), op.key(), found, op.extra());
+        op.index(), op.time(), op.process(), op.type(), op.f(), op.key(), readResult, op.extra());
   }
 }

@@ -33,7 +33,7 @@ final class HistorySegment<S> {
    * The maximum number of initial states for the linear-time check; with more, one search from all
    * of them is as fast.
    */
-  private static final int STARTS_BY_ZONES_MAX = 4;
+  private static final int ZONE_CHECK_STARTS_MAX = 4;
 
   private final Model<S> model;
   private final Columns columns;
@@ -42,12 +42,14 @@ final class HistorySegment<S> {
   private final List<Long> indices = new ArrayList<>();
 
   /** Number of events of the columns that belong to the segment. */
-  private final int end;
+  private final int eventCount;
 
   /**
+   * Creates a segment.
+   *
    * @param before invocations of earlier operations that matter, in order
-   * @param events since the cut
-   * @param length how many of them belong to the segment; later ones only tell how its open
+   * @param events the events since the last cut
+   * @param length how many of these events belong to the segment; later ones only show how its open
    *     operations end
    */
   HistorySegment(Model<S> model, List<Op> before, List<Op> events, int length) {
@@ -56,7 +58,7 @@ final class HistorySegment<S> {
     Set<Integer> open = new HashSet<>();
     before.forEach(op -> add(builder, op, open));
     events.subList(0, length).forEach(op -> add(builder, op, open));
-    end = before.size() + length;
+    eventCount = before.size() + length;
     for (Op op : events.subList(length, events.size())) {
       if (op.type() != Op.Type.INVOKE && open.contains(op.process())) {
         add(builder, op, open);
@@ -76,6 +78,8 @@ final class HistorySegment<S> {
   }
 
   /**
+   * Checks the segment and finds all its possible end states.
+   *
    * @param starts states that are possible before the segment
    * @throws IllegalArgumentException if the model does not know an operation
    */
@@ -84,18 +88,18 @@ final class HistorySegment<S> {
   }
 
   /**
-   * Checks the segment in linear time, if each value is written once and no operation is open at
-   * either end. Also empty if there is a contradiction: a search then finds the first event that
-   * shows it.
+   * Checks the segment in linear time; empty unless each value is written once and no operation is
+   * open at either end. Also empty if there is a contradiction: a search then finds the first event
+   * that shows it.
    */
   private Optional<SegmentResult<S>> byZones(List<SegmentBoundaryState<S>> starts) {
-    if (!isSimple(starts) || !(model instanceof OneValue values)) {
+    if (!allowsZoneCheck(starts) || !(model instanceof OneValue registerModel)) {
       return Optional.empty();
     }
     Set<SegmentBoundaryState<S>> ends = new LinkedHashSet<>();
     boolean observes = false;
     for (SegmentBoundaryState<S> start : starts) {
-      Optional<RegisterCalls> calls = from(start, values).valueCalls(0);
+      Optional<RegisterCalls> calls = from(start, registerModel).registerCalls(0);
       Optional<ZoneCheck> zones = calls.flatMap(ZoneCheck::of);
       if (zones.isEmpty()) {
         return Optional.empty();
@@ -103,8 +107,8 @@ final class HistorySegment<S> {
       if (zones.get().contradiction().isEmpty()) {
         RegisterCalls explained = calls.get();
         observes |= explained.observes();
-        Set<Long> used = indices(explained.calls(), zones.get().proven());
-        for (int last : zones.get().last().stream().toArray()) {
+        Set<Long> used = indices(explained.calls(), zones.get().observedCrashedCalls());
+        for (int last : zones.get().possibleFinalValues().stream().toArray()) {
           ends.add(new SegmentBoundaryState<>(state(explained, last, start), Set.of(), used));
         }
       }
@@ -112,28 +116,29 @@ final class HistorySegment<S> {
     return ends.isEmpty() ? Optional.empty() : Optional.of(passed(ends, observes));
   }
 
-  private boolean isSimple(List<SegmentBoundaryState<S>> starts) {
-    return end == columns.events()
-        && starts.size() <= STARTS_BY_ZONES_MAX
-        && starts.stream().allMatch(at -> at.settled().isEmpty() && at.used().isEmpty());
+  private boolean allowsZoneCheck(List<SegmentBoundaryState<S>> starts) {
+    return eventCount == columns.events()
+        && starts.size() <= ZONE_CHECK_STARTS_MAX
+        && starts.stream()
+            .allMatch(boundary -> boundary.settled().isEmpty() && boundary.used().isEmpty());
   }
 
-  private CallsByObject from(SegmentBoundaryState<S> start, OneValue values) {
+  private CallsByObject from(SegmentBoundaryState<S> start, OneValue registerModel) {
     Object value = start.state() instanceof Optional<?> held ? held.orElse(null) : null;
-    return new CallsByObject(values.startingWith(value), columns);
+    return new CallsByObject(registerModel.startingWith(value), columns);
   }
 
   /**
-   * Whether the algorithm for texts that grow by appends explains the segment; empty if it does not
-   * apply or finds a contradiction. It does not tell which texts are possible afterwards, since the
-   * order of appends that nobody has read yet is open.
+   * Checks the segment with the algorithm for appends to a string; empty if it does not apply or
+   * finds a contradiction. The result has no end states, since the order of unread appends is
+   * unknown.
    */
   private Optional<SegmentResult<S>> byAppends(List<SegmentBoundaryState<S>> starts) {
-    if (!isSimple(starts) || !(model instanceof OneValue values)) {
+    if (!allowsZoneCheck(starts) || !(model instanceof OneValue registerModel)) {
       return Optional.empty();
     }
     return starts.stream()
-        .flatMap(start -> from(start, values).textCalls(0).stream())
+        .flatMap(start -> from(start, registerModel).appendsAsRegisterCalls(0).stream())
         .filter(calls ->
             ZoneCheck.of(calls).filter(zones -> zones.contradiction().isEmpty()).isPresent())
         .findFirst()
@@ -156,19 +161,22 @@ final class HistorySegment<S> {
     return byZones(starts)
         .or(() -> byAppends(starts))
         .orElseGet(() -> {
-          Searched searched = new Searched(starts);
+          SegmentCalls segmentCalls = new SegmentCalls(starts);
           SearchResult found =
-              LinearizationSearch.last(
-                  searched.calls, searched.resumed.steps(), budget, searched.from());
-          return searched.outcome(new SegmentSearchResult(found, List.of()), budget);
+              LinearizationSearch.searchLastSegment(
+                  segmentCalls.calls,
+                  segmentCalls.resumed.transitions(),
+                  budget,
+                  segmentCalls.from());
+          return segmentCalls.outcome(new SegmentSearchResult(found, List.of()), budget);
         });
   }
 
   private SegmentResult<S> bySearch(List<SegmentBoundaryState<S>> starts, SearchBudget budget) {
-    Searched searched = new Searched(starts);
-    return searched.outcome(
-        LinearizationSearch.onward(
-            searched.calls, searched.resumed.steps(), budget, searched.from()),
+    SegmentCalls segmentCalls = new SegmentCalls(starts);
+    return segmentCalls.outcome(
+        LinearizationSearch.searchSegment(
+            segmentCalls.calls, segmentCalls.resumed.transitions(), budget, segmentCalls.from()),
         budget);
   }
 
@@ -177,16 +185,17 @@ final class HistorySegment<S> {
    * all possible states.
    */
   private SegmentResult<S> passed(Set<SegmentBoundaryState<S>> ends, boolean observes) {
-    Set<Long> spent = new HashSet<>(ends.iterator().next().used());
-    ends.forEach(at -> spent.retainAll(at.used()));
-    spent.removeIf(index -> columns.isOk(Collections.binarySearch(indices, index)));
-    List<SegmentBoundaryState<S>> stands =
+    Set<Long> applied = new HashSet<>(ends.iterator().next().used());
+    ends.forEach(boundary -> applied.retainAll(boundary.used()));
+    applied.removeIf(index -> columns.isOk(Collections.binarySearch(indices, index)));
+    List<SegmentBoundaryState<S>> endStates =
         ends.stream()
-            .map(at ->
-                new SegmentBoundaryState<>(at.state(), at.settled(), without(at.used(), spent)))
+            .map(boundary ->
+                new SegmentBoundaryState<>(
+                    boundary.state(), boundary.settled(), without(boundary.used(), applied)))
             .distinct()
             .toList();
-    return new SegmentResult.Passed<>(stands, spent, observes);
+    return new SegmentResult.Passed<>(endStates, applied, observes);
   }
 
   private static Set<Long> without(Set<Long> all, Set<Long> some) {
@@ -200,18 +209,18 @@ final class HistorySegment<S> {
   }
 
   /** The segment as numbered calls, as searches need them. */
-  private final class Searched {
+  private final class SegmentCalls {
     private final List<SegmentBoundaryState<S>> starts;
     private final List<S> states;
     private final CallsAfterPrefix<S> resumed;
     private final Calls calls;
     private final Map<Long, Integer> callOf = new HashMap<>();
 
-    Searched(List<SegmentBoundaryState<S>> starts) {
+    SegmentCalls(List<SegmentBoundaryState<S>> starts) {
       this.starts = starts;
       states = starts.stream().map(SegmentBoundaryState::state).distinct().toList();
       resumed = new CallsByObject(model, columns).resumed(model, 0, states);
-      calls = resumed.calls().upToEvent(end);
+      calls = resumed.calls().upToEvent(eventCount);
       for (int call = 0; call < calls.size(); call++) {
         callOf.put(indices.get(calls.op()[call]), call);
       }
@@ -219,11 +228,11 @@ final class HistorySegment<S> {
 
     List<ResumeState> from() {
       return starts.stream()
-          .map(at ->
+          .map(boundary ->
               new ResumeState(
-                  resumed.starts().get(states.indexOf(at.state())),
-                  numbers(at.settled()),
-                  numbers(at.used())))
+                  resumed.starts().get(states.indexOf(boundary.state())),
+                  numbers(boundary.settled()),
+                  numbers(boundary.used())))
           .toList();
     }
 
@@ -240,18 +249,18 @@ final class HistorySegment<S> {
       return numbers;
     }
 
-    SegmentResult<S> outcome(SegmentSearchResult passage, SearchBudget budget) {
-      return switch (passage.result()) {
-        case SearchResult.Explained() -> {
-          boolean observes = new CallsByObject.SearchInput(calls, resumed.steps()).observes();
-          yield passage.ends().isEmpty()
+    SegmentResult<S> outcome(SegmentSearchResult searchResult, SearchBudget budget) {
+      return switch (searchResult.result()) {
+        case SearchResult.Linearizable() -> {
+          boolean observes = new CallsByObject.SearchInput(calls, resumed.transitions()).observes();
+          yield searchResult.ends().isEmpty()
               ? new SegmentResult.Passed<>(List.of(), Set.of(), observes)
-              : passed(ends(passage), observes);
+              : passed(ends(searchResult), observes);
         }
         case SearchResult.Refused refused ->
-            new SegmentResult.Refused<>(
+            new SegmentResult.Violated<>(
                 new LinearizabilityViolation(
-                    calls.operation(refused.call()), refused.possible(), 0));
+                    calls.operation(refused.call()), refused.possibleStates(), 0));
         case SearchResult.Exhausted exhausted ->
             new SegmentResult.TooHard<>(
                 ObjectMonitor.notChecked(
@@ -261,13 +270,13 @@ final class HistorySegment<S> {
       };
     }
 
-    private Set<SegmentBoundaryState<S>> ends(SegmentSearchResult passage) {
+    private Set<SegmentBoundaryState<S>> ends(SegmentSearchResult searchResult) {
       Set<SegmentBoundaryState<S>> ends = new LinkedHashSet<>();
-      for (ResumeState at : passage.ends()) {
-        S state = resumed.states().apply(at.state());
+      for (ResumeState boundary : searchResult.ends()) {
+        S state = resumed.states().apply(boundary.state());
         ends.add(
             new SegmentBoundaryState<>(
-                state, indices(calls, at.settled()), indices(calls, at.used())));
+                state, indices(calls, boundary.settled()), indices(calls, boundary.used())));
       }
       return ends;
     }

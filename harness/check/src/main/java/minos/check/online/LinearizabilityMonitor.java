@@ -32,21 +32,21 @@ import minos.model.Model;
  */
 public final class LinearizabilityMonitor {
   private static final String NAME = "linearizable";
-  private static final long LOOK_NANOS = 250_000_000;
+  private static final long CHECK_INTERVAL_NANOS = 250_000_000;
 
-  /** The number of events from which on a specialized algorithm is faster. */
+  /** A specialized algorithm is faster for at least this many events. */
   private static final int EVENTS_MIN = 256;
 
   /**
    * Searches may use the heap size divided by this number, since a growing table needs twice its
    * size.
    */
-  private static final int HEAP_PART = 8;
+  private static final int HEAP_DIVISOR = 8;
 
   /**
    * The memory for the elements of removed operations, as a multiple of the memory for searches.
    */
-  private static final int SETTLED_PARTS = 2;
+  private static final int EFFECT_MEMORY_FACTOR = 2;
 
   private final Model<?> model;
   private final boolean acceptsUnread;
@@ -54,19 +54,19 @@ public final class LinearizabilityMonitor {
   private final Map<Optional<Object>, AdaptiveObjectMonitor> objects = new LinkedHashMap<>();
   private final Set<AdaptiveObjectMonitor> busy = new LinkedHashSet<>();
   private long now;
-  private long taken;
-  private long judged;
-  private long settledBytes;
+  private long receivedEvents;
+  private long checkedEvents;
+  private long effectBytes;
   private long postponedBytes;
-  private long nextLook = LOOK_NANOS;
+  private long nextCheckNanos = CHECK_INTERVAL_NANOS;
   private boolean isEmpty = true;
   private Optional<LinearizabilityViolation> violation = Optional.empty();
   private volatile boolean stopped;
 
-  private LinearizabilityMonitor(Model<?> model, boolean nothingIsValid, long memoryBytes) {
+  private LinearizabilityMonitor(Model<?> model, boolean acceptsUnreadObjects, long memoryBytes) {
     this.model = model;
-    this.acceptsUnread = nothingIsValid;
-    this.memoryBytes = Math.min(memoryBytes, Runtime.getRuntime().maxMemory() / HEAP_PART);
+    this.acceptsUnread = acceptsUnreadObjects;
+    this.memoryBytes = Math.min(memoryBytes, Runtime.getRuntime().maxMemory() / HEAP_DIVISOR);
   }
 
   /** Creates a monitor that judges a run of Minos as its checker does. */
@@ -87,11 +87,11 @@ public final class LinearizabilityMonitor {
   /**
    * The numbers of events and objects that were checked so far.
    *
-   * @param events of clients
-   * @param judged events that were explained and forgotten
+   * @param events client events received
+   * @param checkedEvents events that were checked and removed from memory
    * @param refuted whether there is a contradiction
    */
-  public record Progress(long events, long judged, int objects, boolean refuted) {
+  public record Progress(long events, long checkedEvents, int objects, boolean refuted) {
     public static final Progress NONE = new Progress(0, 0, 0, false);
   }
 
@@ -100,70 +100,70 @@ public final class LinearizabilityMonitor {
    *
    * @return the first violation, if this line shows it
    */
-  public Optional<LinearizabilityViolation> take(Op op) {
+  public Optional<LinearizabilityViolation> accept(Op op) {
     isEmpty = false;
     if (op.isByNemesis()) {
       return Optional.empty();
     }
-    taken++;
+    receivedEvents++;
     now = op.time();
-    boolean wasSound = violation.isEmpty();
+    boolean wasValid = violation.isEmpty();
     AdaptiveObjectMonitor object =
         objects.computeIfAbsent(
             Optional.ofNullable(op.key()),
             key ->
                 new AdaptiveObjectMonitor(
                     model, new MonitorLimits(this::budget, memoryBytes, EVENTS_MIN)));
-    see(object, () -> object.take(op));
+    runAndAccount(object, () -> object.accept(op));
     busy.add(object);
-    if (op.time() >= nextLook) {
-      nextLook = op.time() + LOOK_NANOS;
-      look();
+    if (op.time() >= nextCheckNanos) {
+      nextCheckNanos = op.time() + CHECK_INTERVAL_NANOS;
+      checkPending();
     }
-    return wasSound ? violation : Optional.empty();
+    return wasValid ? violation : Optional.empty();
   }
 
   /** Checks all events that can be checked now, even if there are few. */
-  private void look() {
+  private void checkPending() {
     for (AdaptiveObjectMonitor object : List.copyOf(busy)) {
-      see(object, object::look);
+      runAndAccount(object, object::checkPending);
     }
     busy.removeIf(AdaptiveObjectMonitor::isIdle);
-    if (settledBytes > SETTLED_PARTS * memoryBytes) {
-      makeRoom();
+    if (effectBytes > EFFECT_MEMORY_FACTOR * memoryBytes) {
+      evictOldest();
     }
   }
 
   /** Drops the objects unused for longest until half of the memory is free. */
-  private void makeRoom() {
+  private void evictOldest() {
     List<AdaptiveObjectMonitor> oldest =
         objects.values().stream()
-            .filter(object -> object.isExplained() && object.settledBytes() > 0)
+            .filter(object -> object.isFullyChecked() && object.discardedEffectBytes() > 0)
             .sorted(Comparator.comparingLong(AdaptiveObjectMonitor::lastIndex))
             .toList();
     for (AdaptiveObjectMonitor object : oldest) {
-      if (settledBytes > SETTLED_PARTS * memoryBytes / 2) {
-        settledBytes -= object.settledBytes();
+      if (effectBytes > EFFECT_MEMORY_FACTOR * memoryBytes / 2) {
+        effectBytes -= object.discardedEffectBytes();
         object.evict();
       }
     }
   }
 
-  private void see(AdaptiveObjectMonitor object, Runnable step) {
-    long before = object.judged();
-    long settledBefore = object.settledBytes();
+  private void runAndAccount(AdaptiveObjectMonitor object, Runnable step) {
+    long before = object.checkedEvents();
+    long effectBytesBefore = object.discardedEffectBytes();
     long postponedBefore = object.postponedBytes();
     step.run();
     if (postponedBytes + object.postponedBytes() - postponedBefore > memoryBytes) {
       object.giveUp();
     }
-    judged += object.judged() - before;
-    settledBytes += object.settledBytes() - settledBefore;
+    checkedEvents += object.checkedEvents() - before;
+    effectBytes += object.discardedEffectBytes() - effectBytesBefore;
     postponedBytes += object.postponedBytes() - postponedBefore;
     if (violation.isEmpty()
         && object.violation().isPresent()
         && ExternalModel.failureOf(model).isEmpty()) {
-      violation = object.violation().map(found -> found.seenAt(now, model));
+      violation = object.violation().map(found -> found.detectedAt(now, model));
     }
   }
 
@@ -172,10 +172,10 @@ public final class LinearizabilityMonitor {
    * configurations.
    */
   private Budget budget(long configurations) {
-    long looks = 1 + configurations / 1000;
+    long maxClockReads = 1 + configurations / 1000;
     AtomicLong clock = new AtomicLong();
-    LongSupplier nanoClock = () -> clock.addAndGet(stopped ? looks : 1);
-    return new Budget(new Limits(Duration.ofNanos(looks), memoryBytes), nanoClock);
+    LongSupplier nanoClock = () -> clock.addAndGet(stopped ? maxClockReads : 1);
+    return new Budget(new Limits(Duration.ofNanos(maxClockReads), memoryBytes), nanoClock);
   }
 
   /** Makes running checks end soon, without a result. Can be called from any thread. */
@@ -189,26 +189,26 @@ public final class LinearizabilityMonitor {
   }
 
   public Progress progress() {
-    return new Progress(taken, judged, objects.size(), violation.isPresent());
+    return new Progress(receivedEvents, checkedEvents, objects.size(), violation.isPresent());
   }
 
   /** Checks all remaining operations, and returns one result for each object. */
   public Verdict close() {
     List<Verdict> parts = new ArrayList<>();
     objects.forEach((key, object) -> {
-      see(object, object::close);
+      runAndAccount(object, object::close);
       parts.add(verdict(NAME + key.map(name -> " key " + name).orElse(""), object));
     });
     return parts.isEmpty() && acceptsUnread && !isEmpty
         ? Verdict.valid(NAME)
-        : Verdicts.confirm(model, Verdict.of(NAME, parts));
+        : Verdicts.unknownIfModelFailed(model, Verdict.of(NAME, parts));
   }
 
   private Verdict verdict(String name, AdaptiveObjectMonitor object) {
     Optional<Verdict> refuted =
         object.violation().map(found -> Verdicts.invalid(name, found.reason()));
     return refuted
-        .or(() -> object.unjudged().map(why -> Verdict.unknown(name, why)))
+        .or(() -> object.uncheckedReason().map(why -> Verdict.unknown(name, why)))
         .orElseGet(() ->
             object.observes() || acceptsUnread
                 ? Verdict.valid(name)

@@ -8,9 +8,9 @@ import minos.check.search.SearchBudget;
  * The limits of the online check of one object.
  *
  * @param budgets the budget for a number of configurations
- * @param memoryBytes for kept events, and for a search
- * @param eventsMin fewer events are not checked with a specialized algorithm until {@link
- *     ObjectMonitor#look}
+ * @param memoryBytes the memory for kept events, and for a search
+ * @param eventsMin a specialized algorithm waits for this many events, or for {@link
+ *     ObjectMonitor#checkPending}
  */
 record MonitorLimits(LongFunction<Budget> budgets, long memoryBytes, int eventsMin) {
   SearchBudget searchBudget(long configurations) {

@@ -6,22 +6,22 @@ import minos.history.Op;
 /** Checks one object while operations on it arrive. */
 abstract class ObjectMonitor {
   /** Estimated memory for one event. */
-  static final long BYTES_AN_EVENT = 200;
+  static final long BYTES_PER_EVENT = 200;
 
   final MonitorLimits limits;
   Optional<LinearizabilityViolation> violation = Optional.empty();
-  Optional<String> unjudged = Optional.empty();
+  Optional<String> uncheckedReason = Optional.empty();
   boolean observes;
-  long judged;
+  long checkedEvents;
 
   ObjectMonitor(MonitorLimits limits) {
     this.limits = limits;
   }
 
-  abstract void take(Op op);
+  abstract void accept(Op op);
 
   /** Checks all events that can be checked already. */
-  abstract void look();
+  abstract void checkPending();
 
   /** Checks all remaining events, because no more follow. */
   abstract void close();
@@ -34,8 +34,8 @@ abstract class ObjectMonitor {
   }
 
   /** Why the object is no longer checked; empty if it still is. */
-  Optional<String> unjudged() {
-    return unjudged;
+  Optional<String> uncheckedReason() {
+    return uncheckedReason;
   }
 
   /** Whether the result of some operation depends on the object's state. */
@@ -44,13 +44,13 @@ abstract class ObjectMonitor {
   }
 
   /** The number of events that were checked and removed from memory. */
-  long judged() {
-    return judged;
+  long checkedEvents() {
+    return checkedEvents;
   }
 
   /** Whether further events cannot change the result. */
-  boolean isOver() {
-    return violation.isPresent() || unjudged.isPresent();
+  boolean isFinished() {
+    return violation.isPresent() || uncheckedReason.isPresent();
   }
 
   /** The sentence that says from which index on, and why, an object is no longer checked. */

@@ -17,62 +17,65 @@ import minos.history.Op;
 import minos.history.Operation;
 
 /**
- * Checks one object again and again while operations arrive, with the specialized algorithm for its
- * model. All kept events are checked again each time their number has grown by a part, which takes
- * a few times as long as checking them once. Then calls that no later call can depend on are
- * forgotten; of sets and lists that only grow, all that some read found.
+ * Checks one object repeatedly while operations arrive, with the specialized algorithm for its
+ * model. All kept events are checked again whenever their number has grown by a fixed fraction,
+ * which takes a few times as long as checking them once. Then calls that no later call can depend
+ * on are discarded; for grow-only sets and lists, these are all additions that some read has seen.
  */
 final class RecheckingObjectMonitor extends ObjectMonitor {
   /** A new check needs at least as many new events as the number of kept events divided by this. */
-  private static final int GROWTH_PART = 8;
+  private static final int GROWTH_DIVISOR = 8;
 
-  private static final long BYTES_AN_ELEMENT = 24;
+  private static final long BYTES_PER_ELEMENT = 24;
 
   /**
    * Events whose effects cannot be stored are kept up to this multiple of {@code eventsMin}, so
    * that another monitor can take over.
    */
-  private static final int FORGETTING = 4;
+  private static final int RETENTION_FACTOR = 4;
 
-  private static final long CONFIGURATIONS = 200_000;
-  private static final long CONFIGURATIONS_AN_EVENT = 50;
-  private static final long CONFIGURATIONS_TO_SAY_WHY = 1000;
+  private static final long BASE_CONFIGURATIONS = 200_000;
+  private static final long CONFIGURATIONS_PER_EVENT = 50;
+  private static final long EXPLANATION_CONFIGURATIONS_PER_EVENT = 1000;
 
-  private DiscardedOperationEffects settled;
+  private DiscardedOperationEffects discarded;
   private List<Op> kept = new ArrayList<>();
 
   /** Open operations by process. */
   private final Map<Integer, Op> open = new HashMap<>();
 
   private long bytes;
-  private int known;
-  private boolean doesNotApply;
+  private int sizeAtLastCheck;
+  private boolean isUnsupported;
 
-  /** Whether {@link #settled} contains all effects of the forgotten operations. */
-  private boolean isWhole = true;
+  /** Whether {@link #discarded} contains all effects of the forgotten operations. */
+  private boolean hasAllEffects = true;
 
   /**
-   * @param settled what earlier operations left in the object
+   * Creates a monitor.
+   *
+   * @param discarded the effects of earlier operations on the object
    */
-  RecheckingObjectMonitor(DiscardedOperationEffects settled, MonitorLimits limits) {
+  RecheckingObjectMonitor(DiscardedOperationEffects discarded, MonitorLimits limits) {
     super(limits);
-    this.settled = settled;
+    this.discarded = discarded;
   }
 
   @Override
-  void take(Op op) {
-    if (isOver()) {
+  void accept(Op op) {
+    if (isFinished()) {
       return;
     }
     add(op);
-    if (kept.size() - known >= Math.max(limits.eventsMin(), kept.size() / GROWTH_PART)) {
-      judge();
+    if (kept.size() - sizeAtLastCheck
+        >= Math.max(limits.eventsMin(), kept.size() / GROWTH_DIVISOR)) {
+      recheck();
     }
     if (bytes > limits.memoryBytes()) {
       String why =
           "the check would have to keep more than %,d operations in memory"
               .formatted(kept.size() / 2);
-      unjudged = Optional.of(notChecked(op.index(), why));
+      uncheckedReason = Optional.of(notChecked(op.index(), why));
       kept = List.of();
     }
   }
@@ -88,70 +91,72 @@ final class RecheckingObjectMonitor extends ObjectMonitor {
   }
 
   private static long bytes(Op op) {
-    return BYTES_AN_EVENT
-        + (op.value() instanceof Collection<?> all ? all.size() * BYTES_AN_ELEMENT : 0);
+    return BYTES_PER_EVENT
+        + (op.value() instanceof Collection<?> all ? all.size() * BYTES_PER_ELEMENT : 0);
   }
 
   @Override
-  void look() {
-    if (!isOver() && kept.size() - known > kept.size() / GROWTH_PART) {
-      judge();
+  void checkPending() {
+    if (!isFinished() && kept.size() - sizeAtLastCheck > kept.size() / GROWTH_DIVISOR) {
+      recheck();
     }
   }
 
   @Override
   void close() {
-    if (!isOver()) {
-      judge();
-      judged += kept.size();
-      kept = doesNotApply ? kept : List.of();
+    if (!isFinished()) {
+      recheck();
+      checkedEvents += kept.size();
+      kept = isUnsupported ? kept : List.of();
     }
   }
 
   /** What the removed operations have left in the object. */
-  DiscardedOperationEffects settled() {
-    return settled;
+  DiscardedOperationEffects discarded() {
+    return discarded;
   }
 
   /**
    * Returns all stored events if the algorithm does not support them and the effects of all removed
    * events are known; otherwise empty.
    */
-  Optional<List<Op>> givenBack() {
-    return doesNotApply ? Optional.of(kept) : Optional.empty();
+  Optional<List<Op>> eventsToHandOver() {
+    return isUnsupported ? Optional.of(kept) : Optional.empty();
   }
 
   @Override
-  boolean isOver() {
-    return super.isOver() || doesNotApply;
+  boolean isFinished() {
+    return super.isFinished() || isUnsupported;
   }
 
-  private void judge() {
+  private void recheck() {
     if (kept.isEmpty()) {
       return;
     }
-    known = kept.size();
+    sizeAtLastCheck = kept.size();
     Columns columns = columns();
-    CallsByObject layout = new CallsByObject(settled.model(), columns);
-    Optional<SpecializedAlgorithmResult> opinion = opinion(layout);
-    if (opinion.isEmpty()) {
-      doesNotApply = isWhole;
+    CallsByObject callsByObject = new CallsByObject(discarded.model(), columns);
+    Optional<SpecializedAlgorithmResult> result = runAlgorithm(callsByObject);
+    if (result.isEmpty()) {
+      isUnsupported = hasAllEffects;
       String why = "a value was written again, which only a check of the whole history supports";
-      unjudged = isWhole ? Optional.empty() : Optional.of(notChecked(kept.getLast().index(), why));
-    } else if (opinion.get().contradicts()) {
+      uncheckedReason =
+          hasAllEffects ? Optional.empty() : Optional.of(notChecked(kept.getLast().index(), why));
+    } else if (result.get().contradicts()) {
       violation = Optional.of(violation(columns));
       kept = List.of();
     } else {
-      observes |= opinion.get().observes();
-      forget(columns, opinion.get());
-      known = kept.size();
+      observes |= result.get().observes();
+      forget(columns, result.get());
+      sizeAtLastCheck = kept.size();
     }
   }
 
-  private Optional<SpecializedAlgorithmResult> opinion(CallsByObject layout) {
+  private Optional<SpecializedAlgorithmResult> runAlgorithm(CallsByObject callsByObject) {
     try {
       return SpecializedAlgorithmResult.of(
-          layout, limits.searchBudget(CONFIGURATIONS + CONFIGURATIONS_AN_EVENT * kept.size()));
+          callsByObject,
+          limits.searchBudget(BASE_CONFIGURATIONS + CONFIGURATIONS_PER_EVENT * kept.size()));
     } catch (IllegalArgumentException | ArithmeticException e) {
       return Optional.empty();
     }
@@ -164,53 +169,57 @@ final class RecheckingObjectMonitor extends ObjectMonitor {
   }
 
   /** Forgets operations that no later one can depend on. */
-  private void forget(Columns columns, SpecializedAlgorithmResult opinion) {
-    Calls calls = opinion.calls();
-    long hanging = open.values().stream().mapToLong(Op::index).min().orElse(Long.MAX_VALUE);
-    int undecided = 0;
-    while (undecided < kept.size() && kept.get(undecided).index() < hanging) {
-      undecided++;
+  private void forget(Columns columns, SpecializedAlgorithmResult result) {
+    Calls calls = result.calls();
+    long oldestOpenIndex = open.values().stream().mapToLong(Op::index).min().orElse(Long.MAX_VALUE);
+    int firstOpenEvent = 0;
+    while (firstOpenEvent < kept.size() && kept.get(firstOpenEvent).index() < oldestOpenIndex) {
+      firstOpenEvent++;
     }
     int rank = 0;
-    while (rank < calls.events().length && calls.inColumns(calls.events()[rank]) < undecided) {
+    while (rank < calls.events().length
+        && calls.positionInColumns(calls.events()[rank]) < firstOpenEvent) {
       rank++;
     }
-    SpecializedAlgorithm.Forgettable past = opinion.forgettable().apply(rank);
-    Optional<DiscardedOperationEffects> after = past.left().flatMap(settled::and);
-    boolean isLost = after.isEmpty();
-    if (past.calls().isEmpty()
-        || (isLost && (past.left().isPresent() || kept.size() < FORGETTING * limits.eventsMin()))) {
+    SpecializedAlgorithm.Forgettable forgettable = result.forgettable().apply(rank);
+    Optional<DiscardedOperationEffects> after =
+        forgettable.resultingState().flatMap(discarded::withRead);
+    boolean losesEffects = after.isEmpty();
+    if (forgettable.calls().isEmpty()
+        || (losesEffects
+            && (forgettable.resultingState().isPresent()
+                || kept.size() < RETENTION_FACTOR * limits.eventsMin()))) {
       return;
     }
-    BitSet stays = new BitSet();
+    BitSet retained = new BitSet();
     for (int call = 0; call < calls.size(); call++) {
-      if (!past.calls().get(call)) {
-        stays.set(calls.op()[call]);
+      if (!forgettable.calls().get(call)) {
+        retained.set(calls.op()[call]);
       }
     }
-    keep(columns, stays, after.orElse(settled));
-    isWhole &= !isLost;
+    keep(columns, retained, after.orElse(discarded));
+    hasAllEffects &= !losesEffects;
   }
 
   /**
    * Keeps some operations and the open ones, and removes the effects of all others from their
    * results.
    */
-  private void keep(Columns columns, BitSet stays, DiscardedOperationEffects after) {
+  private void keep(Columns columns, BitSet retained, DiscardedOperationEffects after) {
     List<Op> rest = new ArrayList<>();
     for (int at = 0; at < kept.size(); at++) {
       int operation = columns.event(at) >> 1;
       Op op = kept.get(at);
-      boolean isOpen = columns.outcome(operation) == Columns.OPEN && !after.has(op);
-      if (stays.get(operation) || isOpen) {
-        rest.add(after.beyond(settled.whole(op)).orElseThrow());
+      boolean isOpen = columns.outcome(operation) == Columns.OPEN && !after.isRedundantAdd(op);
+      if (retained.get(operation) || isOpen) {
+        rest.add(after.stripKnown(discarded.restoreKnown(op)).orElseThrow());
       }
     }
-    open.values().removeIf(after::has);
-    judged += kept.size() - rest.size();
+    open.values().removeIf(after::isRedundantAdd);
+    checkedEvents += kept.size() - rest.size();
     bytes = rest.stream().mapToLong(RecheckingObjectMonitor::bytes).sum();
     kept = rest;
-    settled = after;
+    discarded = after;
   }
 
   /**
@@ -218,17 +227,17 @@ final class RecheckingObjectMonitor extends ObjectMonitor {
    * long.
    */
   private LinearizabilityViolation violation(Columns columns) {
-    long configurations = CONFIGURATIONS + CONFIGURATIONS_TO_SAY_WHY * kept.size();
-    return Linearizability.ofRecorded(settled.model())
+    long configurations = BASE_CONFIGURATIONS + EXPLANATION_CONFIGURATIONS_PER_EVENT * kept.size();
+    return Linearizability.ofRecorded(discarded.model())
         .check(columns, limits.budgets().apply(configurations))
         .parts()
         .getFirst()
         .counterexample()
         .map(found -> new LinearizabilityViolation(found.refused(), found.possible(), 0))
-        .orElseGet(() -> new LinearizabilityViolation(lastDone(columns), List.of(), 0));
+        .orElseGet(() -> new LinearizabilityViolation(lastSuccessful(columns), List.of(), 0));
   }
 
-  private static Operation lastDone(Columns columns) {
+  private static Operation lastSuccessful(Columns columns) {
     int event = columns.events() - 1;
     while (columns.completed(columns.event(event) >> 1) != event
         || !columns.isOk(columns.event(event) >> 1)) {
@@ -239,6 +248,6 @@ final class RecheckingObjectMonitor extends ObjectMonitor {
 
   @Override
   boolean isIdle() {
-    return isOver() || known == kept.size();
+    return isFinished() || sizeAtLastCheck == kept.size();
   }
 }

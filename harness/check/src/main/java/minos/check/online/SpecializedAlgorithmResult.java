@@ -19,7 +19,8 @@ import minos.model.OneValue;
  *
  * @param contradicts whether the calls contradict each other, whatever follows
  * @param observes whether some call observed the state
- * @param forgettable calls that no call can depend on that begins or returns from an event on
+ * @param forgettable maps an event to the calls that are irrelevant to every call that begins or
+ *     returns at or after that event
  */
 record SpecializedAlgorithmResult(
     Calls calls,
@@ -28,14 +29,16 @@ record SpecializedAlgorithmResult(
     IntFunction<SpecializedAlgorithm.Forgettable> forgettable) {
 
   /** Runs the algorithm; empty if there is none for this object and its operations. */
-  static Optional<SpecializedAlgorithmResult> of(CallsByObject layout, SearchBudget budget) {
-    return switch (layout.model()) {
-      case OneValue one -> layout.valueCalls(0).flatMap(SpecializedAlgorithmResult::byZones);
+  static Optional<SpecializedAlgorithmResult> of(CallsByObject callsByObject, SearchBudget budget) {
+    return switch (callsByObject.model()) {
+      case OneValue one ->
+          callsByObject.registerCalls(0).flatMap(SpecializedAlgorithmResult::byZones);
       case Elements set -> {
-        Calls calls = layout.callsWithoutUnknown(0, "contains");
-        yield ElementwiseSetSearch.of(calls).flatMap(parts -> byElements(calls, parts, budget));
+        Calls calls = callsByObject.callsWithoutUnknown(0, "contains");
+        yield ElementwiseSetSearch.of(calls).flatMap(search -> byElements(calls, search, budget));
       }
-      default -> SpecializedAlgorithms.of(layout, 0).map(SpecializedAlgorithmResult::specially);
+      default ->
+          SpecializedAlgorithms.of(callsByObject, 0).map(SpecializedAlgorithmResult::bySpecialized);
     };
   }
 
@@ -52,24 +55,24 @@ record SpecializedAlgorithmResult(
   }
 
   private static Optional<SpecializedAlgorithmResult> byElements(
-      Calls calls, ElementwiseSetSearch parts, SearchBudget budget) {
-    ElementwiseSetSearch.Answer answer = parts.check(budget);
-    return answer.refuted().isEmpty() && answer.unknown().isPresent()
+      Calls calls, ElementwiseSetSearch search, SearchBudget budget) {
+    ElementwiseSetSearch.Answer answer = search.check(budget);
+    return answer.counterexample().isEmpty() && answer.unknownReason().isPresent()
         ? Optional.empty()
         : Optional.of(
             new SpecializedAlgorithmResult(
                 calls,
-                answer.refuted().isPresent(),
-                parts.observes(),
+                answer.counterexample().isPresent(),
+                search.observes(),
                 rank -> SpecializedAlgorithm.Forgettable.NONE));
   }
 
-  private static SpecializedAlgorithmResult specially(SpecializedAlgorithm special) {
-    Calls calls = special.calls();
+  private static SpecializedAlgorithmResult bySpecialized(SpecializedAlgorithm algorithm) {
+    Calls calls = algorithm.calls();
     return new SpecializedAlgorithmResult(
         calls,
-        special.contradiction(calls.events().length - 1).isPresent(),
-        special.observes(),
-        special::forgettable);
+        algorithm.contradiction(calls.events().length - 1).isPresent(),
+        algorithm.observes(),
+        algorithm::forgettable);
   }
 }

@@ -28,9 +28,9 @@ final class UnresolvedOperations {
   /**
    * For each value, the operations that write it, as far as the model tells what operations write.
    */
-  private final Map<Optional<Object>, TreeSet<Long>> byLeft = new HashMap<>();
+  private final Map<Optional<Object>, TreeSet<Long>> byWrittenValue = new HashMap<>();
 
-  private int others;
+  private int unindexedCount;
 
   UnresolvedOperations(Model<?> model) {
     this.model = model;
@@ -45,9 +45,11 @@ final class UnresolvedOperations {
     invocations.put(invocation.index(), invocation);
     Optional<Access> access = model.access(call);
     if (access.isPresent()) {
-      byLeft.computeIfAbsent(left(access.get()), none -> new TreeSet<>()).add(invocation.index());
+      byWrittenValue
+          .computeIfAbsent(writtenValue(access.get()), none -> new TreeSet<>())
+          .add(invocation.index());
     } else {
-      others++;
+      unindexedCount++;
     }
   }
 
@@ -58,18 +60,18 @@ final class UnresolvedOperations {
     }
     Optional<Access> access = model.access(call(invocation));
     if (access.isEmpty()) {
-      others--;
+      unindexedCount--;
       return;
     }
-    Optional<Object> left = left(access.get());
-    TreeSet<Long> some = byLeft.getOrDefault(left, new TreeSet<>());
-    some.remove(index);
-    if (some.isEmpty()) {
-      byLeft.remove(left);
+    Optional<Object> writtenValue = writtenValue(access.get());
+    TreeSet<Long> writers = byWrittenValue.getOrDefault(writtenValue, new TreeSet<>());
+    writers.remove(index);
+    if (writers.isEmpty()) {
+      byWrittenValue.remove(writtenValue);
     }
   }
 
-  private static Optional<Object> left(Access access) {
+  private static Optional<Object> writtenValue(Access access) {
     return Optional.ofNullable(access.left());
   }
 
@@ -82,41 +84,41 @@ final class UnresolvedOperations {
    * The operations that may explain the results of given calls; all of them if the model does not
    * say which can.
    *
-   * @param must indices of operations that are needed in any case
+   * @param required indices of operations that are needed in any case
    */
-  Collection<Op> needed(List<Call> calls, Set<Long> must) {
+  Collection<Op> needed(List<Call> calls, Set<Long> required) {
     if (invocations.isEmpty()) {
       return List.of();
     }
     List<Call> all = new ArrayList<>(calls);
-    must.forEach(index -> all.add(call(of(index))));
-    if (others > 0 || all.stream().anyMatch(call -> model.access(call).isEmpty())) {
+    required.forEach(index -> all.add(call(invocationAt(index))));
+    if (unindexedCount > 0 || all.stream().anyMatch(call -> model.access(call).isEmpty())) {
       return invocations.values();
     }
     Deque<Optional<Object>> wanted = new ArrayDeque<>();
-    all.forEach(call -> find(call, wanted));
-    TreeSet<Long> needed = new TreeSet<>(must);
-    Set<Optional<Object>> known = new HashSet<>();
+    all.forEach(call -> addReadValue(call, wanted));
+    TreeSet<Long> needed = new TreeSet<>(required);
+    Set<Optional<Object>> visited = new HashSet<>();
     while (!wanted.isEmpty()) {
       Optional<Object> value = wanted.remove();
-      if (known.add(value)) {
-        for (long index : byLeft.getOrDefault(value, new TreeSet<>())) {
+      if (visited.add(value)) {
+        for (long index : byWrittenValue.getOrDefault(value, new TreeSet<>())) {
           needed.add(index);
-          find(call(of(index)), wanted);
+          addReadValue(call(invocationAt(index)), wanted);
         }
       }
     }
-    return needed.stream().map(this::of).toList();
+    return needed.stream().map(this::invocationAt).toList();
   }
 
-  private void find(Call call, Deque<Optional<Object>> wanted) {
+  private void addReadValue(Call call, Deque<Optional<Object>> wanted) {
     model
         .access(call)
         .filter(Access::finds)
         .ifPresent(access -> wanted.add(Optional.ofNullable(access.found())));
   }
 
-  private Op of(long index) {
+  private Op invocationAt(long index) {
     Op invocation = invocations.get(index);
     if (invocation == null) {
       throw new IllegalStateException("no operation of unknown outcome began at " + index);

@@ -25,11 +25,11 @@ public sealed interface Certificate {
   }
 
   /**
-   * An operation found a value that no operation had written by then.
+   * An operation read a value that no operation had written by then.
    *
-   * @param value the value that it found, or one of several; null is nil
-   * @param puts the operation that the value probably comes from, although that failed, began too
-   *     late, or put in a value that only looks the same; may be empty
+   * @param value the value that it read, or one of several; null is nil
+   * @param puts the probable source of the value: a write that failed, began too late, or wrote a
+   *     value that only looks the same; may be empty
    */
   record Unfounded(Operation finder, @Nullable Object value, List<Operation> puts)
       implements Certificate {
@@ -40,11 +40,12 @@ public sealed interface Certificate {
   }
 
   /**
-   * An operation found a value that had certainly been replaced.
+   * An operation read a value that had certainly been replaced.
    *
-   * @param sources all operations that may have put the value there; empty if it was there at first
-   * @param since an operation that left or found another value, after all sources and before the
-   *     finder
+   * @param sources all operations that may have written the value; empty if it was the initial
+   *     value
+   * @param since an operation that wrote or read another value, after all sources and before the
+   *     stale read
    */
   record Overwritten(
       Operation finder,
@@ -79,42 +80,44 @@ public sealed interface Certificate {
      *
      * @param history all operations on the object; their completions name the node that answered
      */
-    Overwritten orLost(List<Operation> history) {
-      long written = since.completion().map(Op::index).orElse(Long.MAX_VALUE);
-      long found = finder.completion().map(Op::index).orElse(Long.MAX_VALUE);
+    Overwritten markedIfLost(List<Operation> history) {
+      long writeCompletion = since.completion().map(Op::index).orElse(Long.MAX_VALUE);
+      long readCompletion = finder.completion().map(Op::index).orElse(Long.MAX_VALUE);
       boolean isConfirmed = false;
-      Map<Object, @Nullable Boolean> findsOld = new HashMap<>();
+      Map<Object, @Nullable Boolean> isStaleByNode = new HashMap<>();
       for (Operation operation : history) {
         Object node = operation.completion().map(op -> op.extra().get("node")).orElse(null);
         if (node == null || !operation.isOk()) {
           continue;
         }
-        if (operation.f().equals(finder.f()) && operation.invocation().index() > written) {
-          findsOld.put(node, Objects.equals(operation.completion().orElseThrow().value(), value));
-          isConfirmed |= operation.invocation().index() > found;
+        if (operation.f().equals(finder.f()) && operation.invocation().index() > writeCompletion) {
+          isStaleByNode.put(
+              node, Objects.equals(operation.completion().orElseThrow().value(), value));
+          isConfirmed |= operation.invocation().index() > readCompletion;
         } else {
-          findsOld.putIfAbsent(node, null);
+          isStaleByNode.putIfAbsent(node, null);
         }
       }
       // In a store in which only the leader answers, the node that took the write may never answer
       // again.
       boolean isLost =
           evidence != Evidence.READ
-              && findsOld.containsValue(true)
-              && !findsOld.containsValue(false)
-              && (isConfirmed || !findsOld.containsValue(null));
+              && isStaleByNode.containsValue(true)
+              && !isStaleByNode.containsValue(false)
+              && (isConfirmed || !isStaleByNode.containsValue(null));
       return isLost ? new Overwritten(finder, value, sources, since, Evidence.LOST_WRITE) : this;
     }
   }
 
   /**
-   * An operation found a value that had been replaced before it began, and that nobody can have
+   * An operation read a value that had been replaced before it began, and that nobody can have
    * written again.
    *
-   * @param source the only operation that may have put it there; empty if it was there at first
-   * @param seen an operation that found the value before {@code since} began, or {@code since}
+   * @param source the only operation that may have written the value; empty if it was the initial
+   *     value
+   * @param seen an operation that read the value before {@code since} began, or {@code since}
    *     itself
-   * @param since an operation that left or found another value before the finder began
+   * @param since an operation that wrote or read another value before the stale read began
    */
   record CameBack(
       Operation finder,
@@ -145,8 +148,8 @@ public sealed interface Certificate {
   /**
    * A value was removed more often than it was added.
    *
-   * @param sources all operations that may have put it there
-   * @param receivers operations that certainly took it
+   * @param sources all operations that may have added it
+   * @param receivers operations that certainly removed it
    */
   record TakenTwice(@Nullable Object value, List<Operation> sources, List<Operation> receivers)
       implements Certificate {
@@ -169,12 +172,12 @@ public sealed interface Certificate {
   /**
    * A value left a queue before others that had certainly been enqueued before it.
    *
-   * @param enqueue enqueued the value
-   * @param dequeue dequeued it
-   * @param ahead enqueues that had returned before that enqueue began, of values that nobody is
-   *     known to have dequeued when the dequeue returned
-   * @param open dequeues that may have taken some of those by then: fewer than there are ahead
-   * @param later the dequeue that took the value ahead only later, if one is known
+   * @param enqueue the enqueue of the value
+   * @param dequeue the dequeue of the value
+   * @param ahead enqueues that returned before {@code enqueue} began, and whose values were not
+   *     known to be dequeued when {@code dequeue} returned
+   * @param open dequeues that may have removed some of these values by then, but too few for all
+   * @param later the dequeue that removed the value ahead only later, if one is known
    */
   record Overtaken(
       Operation enqueue,
@@ -315,9 +318,9 @@ public sealed interface Certificate {
    * Some operations have no order that both the model and real time allow, and no other operation
    * can explain their results.
    *
-   * @param refused the operation that returned last; those that had not returned by then may or may
-   *     not have happened
-   * @param possible states that the object could have been in by then, in words
+   * @param refused the operation that returned last; operations still open then may or may not have
+   *     happened
+   * @param possible descriptions of the states that the object could have been in by then
    * @param moreIsPossible whether there are further states, none of which explains the operation
    */
   record NoOrder(
@@ -333,12 +336,12 @@ public sealed interface Certificate {
   /**
    * A contradiction that is described only in words, such as a cycle of transactions.
    *
-   * @param evidence a whole sentence, or what follows the rule in one
-   * @param isTitled whether the sentence begins with the rule
+   * @param evidence a whole sentence, or the part of it after the rule's name
+   * @param isTitled whether the rule's name is put before the evidence
    */
   record Told(String rule, List<Operation> operations, Reason evidence, boolean isTitled)
       implements Certificate {
-    /** Creates one with a whole sentence. */
+    /** Creates a certificate from a whole sentence. */
     public Told(String rule, List<Operation> operations, String sentence) {
       this(rule, operations, Reason.of(sentence), false);
     }

@@ -43,247 +43,269 @@ final class CertificateExplainer {
     };
   }
 
-  private static List<Reason> unfounded(Certificate.Unfounded it) {
-    List<Reason> lines = new ArrayList<>(List.of(happened(it.finder())));
-    it.puts().forEach(put -> lines.add(happened(put)));
+  private static List<Reason> unfounded(Certificate.Unfounded certificate) {
+    List<Reason> lines = new ArrayList<>(List.of(describe(certificate.finder())));
+    certificate.puts().forEach(put -> lines.add(describe(put)));
     lines.add(
         Reason.of(
                 "No operation, not even one of unknown outcome, had %s %s by then, and the object"
                     + " did not begin with it.")
-            .formatted(OperationFormatter.put(it), value(it.value())));
+            .formatted(OperationFormatter.writeVerb(certificate), value(certificate.value())));
     return lines;
   }
 
-  private static List<Reason> overwritten(Certificate.Overwritten it) {
-    String noun = it.finder().f();
+  private static List<Reason> overwritten(Certificate.Overwritten certificate) {
+    String noun = certificate.finder().f();
     Reason origin =
-        it.sources().isEmpty()
+        certificate.sources().isEmpty()
             ? Reason.of("The object began with %s, and no operation restored it.")
-                .formatted(value(it.value()))
-            : Reason.of("Origin of %s: %s.").formatted(value(it.value()), list(it.sources()));
-    String gone =
-        it.evidence() == Certificate.Overwritten.Evidence.READ
+                .formatted(value(certificate.value()))
+            : Reason.of("Origin of %s: %s.")
+                .formatted(value(certificate.value()), list(certificate.sources()));
+    String replacedFormat =
+        certificate.evidence() == Certificate.Overwritten.Evidence.READ
             ? "Then %s, so %s had been replaced at %s at the latest."
             : "Then %s, which replaced %s at %s at the latest.";
     return List.of(
         origin,
-        Reason.of(gone).formatted(phrase(it.since()), value(it.value()), at(ended(it.since()))),
+        Reason.of(replacedFormat)
+            .formatted(
+                phrase(certificate.since()),
+                value(certificate.value()),
+                at(ended(certificate.since()))),
         Reason.of("The %s began only at %s. It must find that value or a newer one, but found %s.")
-            .formatted(noun, at(began(it.finder())), value(it.value())));
+            .formatted(noun, at(began(certificate.finder())), value(certificate.value())));
   }
 
-  private static List<Reason> cameBack(Certificate.CameBack it) {
+  private static List<Reason> cameBack(Certificate.CameBack certificate) {
     List<Reason> lines = new ArrayList<>();
     lines.add(
         Reason.of("%s, so by %s somebody had written %s.")
-            .formatted(capital(phrase(it.seen())), at(ended(it.seen())), value(it.value())));
-    if (!it.seen().equals(it.since())) {
-      lines.add(Reason.of("Then ", phrase(it.since()), "."));
+            .formatted(
+                capitalize(phrase(certificate.seen())),
+                at(ended(certificate.seen())),
+                value(certificate.value())));
+    if (!certificate.seen().equals(certificate.since())) {
+      lines.add(Reason.of("Then ", phrase(certificate.since()), "."));
     }
     lines.add(
         Reason.of(
                 "So %s had been replaced at %s at the latest. Yet an operation that began later, at"
                     + " %s, found it: %s. Nothing can have written it again.")
             .formatted(
-                value(it.value()),
-                at(ended(it.since())),
-                at(began(it.finder())),
-                phrase(it.finder())));
+                value(certificate.value()),
+                at(ended(certificate.since())),
+                at(began(certificate.finder())),
+                phrase(certificate.finder())));
     return lines;
   }
 
-  private static List<Reason> disagreement(Certificate.Disagreement it) {
+  private static List<Reason> disagreement(Certificate.Disagreement certificate) {
     return List.of(
-        happened(it.one()),
-        happened(it.other()),
+        describe(certificate.one()),
+        describe(certificate.other()),
         Reason.of(
             "Whichever read came first, nobody can have written the other value in between."));
   }
 
-  private static List<Reason> takenTwice(Certificate.TakenTwice it) {
-    if (it.receivers().getLast().f().equals("acquire")) {
+  private static List<Reason> takenTwice(Certificate.TakenTwice certificate) {
+    if (certificate.receivers().getLast().f().equals("acquire")) {
       return List.of(
           Reason.of("The lock was acquired %d times: %s.")
-              .formatted(it.receivers().size(), list(it.receivers())),
-          it.sources().isEmpty()
+              .formatted(certificate.receivers().size(), list(certificate.receivers())),
+          certificate.sources().isEmpty()
               ? Reason.of("Nobody ever released it.")
               : Reason.of("It was released less often in between: %s.")
-                  .formatted(list(it.sources())));
+                  .formatted(list(certificate.sources())));
     }
-    Reason sources = Reason.of(it.sources().isEmpty() ? "" : ": ", list(it.sources()));
+    Reason sources =
+        Reason.of(certificate.sources().isEmpty() ? "" : ": ", list(certificate.sources()));
     return List.of(
-        Reason.of("%s was there %s%s.").formatted(value(it.value()), times(it.times()), sources),
+        Reason.of("%s was there %s%s.")
+            .formatted(value(certificate.value()), times(certificate.times()), sources),
         Reason.of("But %d operations took it: %s.")
-            .formatted(it.receivers().size(), list(it.receivers())));
+            .formatted(certificate.receivers().size(), list(certificate.receivers())));
   }
 
-  private static List<Reason> overtaken(Certificate.Overtaken it) {
+  private static List<Reason> overtaken(Certificate.Overtaken certificate) {
     Reason ahead;
-    if (it.later().isPresent()) {
+    if (certificate.later().isPresent()) {
       ahead =
           Reason.of(
               "the value ahead was still in the queue, and came out only when ",
-              phrase(it.later().get()));
-    } else if (it.open().isEmpty()) {
+              phrase(certificate.later().get()));
+    } else if (certificate.open().isEmpty()) {
       ahead = Reason.of("nobody had dequeued the value ahead");
     } else {
       ahead =
           Reason.of("at most %d of the %d values ahead can have been dequeued: %s")
-              .formatted(it.open().size(), it.ahead().size(), list(it.open()));
+              .formatted(
+                  certificate.open().size(), certificate.ahead().size(), list(certificate.open()));
     }
     return List.of(
         Reason.of("Acknowledged first: %s. Only then did another enqueue begin: %s.")
-            .formatted(list(it.ahead()), phrase(it.enqueue())),
+            .formatted(list(certificate.ahead()), phrase(certificate.enqueue())),
         Reason.of("But %s. By then, at %s, %s.")
-            .formatted(phrase(it.dequeue()), at(ended(it.dequeue())), ahead));
+            .formatted(phrase(certificate.dequeue()), at(ended(certificate.dequeue())), ahead));
   }
 
-  private static List<Reason> neverEmpty(Certificate.NeverEmpty it) {
-    Operation take = it.dequeue();
+  private static List<Reason> neverEmpty(Certificate.NeverEmpty certificate) {
+    Operation removal = certificate.dequeue();
     return List.of(
         Reason.of("%s, so the %s must have been empty at some moment between %s and %s.")
             .formatted(
-                capital(phrase(take)),
-                OperationFormatter.container(take),
-                at(began(take)),
-                new Reference.Moment(ended(take), "")),
+                capitalize(phrase(removal)),
+                OperationFormatter.container(removal),
+                at(began(removal)),
+                new Reference.Moment(ended(removal), "")),
         Reason.of(
                 "But it always held some value that had been put in before and was taken out later"
                     + " or never: %s.")
-            .formatted(list(it.inside())));
+            .formatted(list(certificate.inside())));
   }
 
-  private static List<Reason> poppedFromBelow(Certificate.PoppedFromBelow it) {
+  private static List<Reason> poppedFromBelow(Certificate.PoppedFromBelow certificate) {
     List<Reason> lines = new ArrayList<>();
-    it.pushes().forEach(push -> lines.add(happened(push)));
-    it.pops().forEach(pop -> lines.add(happened(pop)));
+    certificate.pushes().forEach(push -> lines.add(describe(push)));
+    certificate.pops().forEach(pop -> lines.add(describe(pop)));
     lines.add(
         Reason.of(
                 "From index %d on, at least one of these values was always in the stack, but none"
                     + " of them can have been at the bottom all that time.")
-            .formatted(ended(it.pushes().getFirst())));
+            .formatted(ended(certificate.pushes().getFirst())));
     return lines;
   }
 
-  private static List<Reason> notSmallest(Certificate.NotSmallest it) {
+  private static List<Reason> notSmallest(Certificate.NotSmallest certificate) {
     List<Reason> lines = new ArrayList<>();
-    it.inside().forEach(operation -> lines.add(happened(operation)));
-    lines.add(happened(it.dequeue()));
+    certificate.inside().forEach(operation -> lines.add(describe(operation)));
+    lines.add(describe(certificate.dequeue()));
     lines.add(Reason.of("A smaller value was in the queue at every moment of that dequeue."));
     return lines;
   }
 
-  private static List<Reason> heldTwice(Certificate.HeldTwice it) {
+  private static List<Reason> heldTwice(Certificate.HeldTwice certificate) {
     return List.of(
-        happened(it.first()),
-        happened(it.second()),
+        describe(certificate.first()),
+        describe(certificate.second()),
         Reason.of("Whichever came first, nobody can have released the lock before the other."));
   }
 
-  private static List<Reason> tokenFell(Certificate.TokenFell it) {
-    return precedes(it.earlier(), it.later())
+  private static List<Reason> tokenFell(Certificate.TokenFell certificate) {
+    return precedes(certificate.earlier(), certificate.later())
         ? List.of(
-            acknowledged(it.earlier()),
+            describeAcknowledged(certificate.earlier()),
             Reason.of("A later acquire, begun at %s, returned no greater token: %s.")
-                .formatted(at(began(it.later())), phrase(it.later())))
+                .formatted(at(began(certificate.later())), phrase(certificate.later())))
         : List.of(
-            happened(it.earlier()),
-            happened(it.later()),
+            describe(certificate.earlier()),
+            describe(certificate.later()),
             Reason.of("No token is given out twice."));
   }
 
-  private static List<Reason> lost(Certificate.Lost it) {
-    Reason added = acknowledged(it.add());
-    if (!it.read().f().equals("read")) {
+  private static List<Reason> lost(Certificate.Lost certificate) {
+    Reason added = describeAcknowledged(certificate.add());
+    if (!certificate.read().f().equals("read")) {
       return List.of(
           added,
           Reason.of(
                   "An operation that began later, at %s, did not find it: %s. Nothing can have"
                       + " removed %s in between.")
-              .formatted(at(began(it.read())), phrase(it.read()), argument(it.add())));
+              .formatted(
+                  at(began(certificate.read())),
+                  phrase(certificate.read()),
+                  argument(certificate.add())));
     }
     return List.of(
         added,
         Reason.of(
                 "A later read, begun at %s, must find %s, since nobody can have removed it, but it"
                     + " found %s.")
-            .formatted(at(began(it.read())), argument(it.add()), value(it.read().result())));
+            .formatted(
+                at(began(certificate.read())),
+                argument(certificate.add()),
+                value(certificate.read().result())));
   }
 
-  private static List<Reason> apart(Certificate.Apart it) {
+  private static List<Reason> apart(Certificate.Apart certificate) {
     return List.of(
-        happened(it.one()),
-        happened(it.other()),
+        describe(certificate.one()),
+        describe(certificate.other()),
         Reason.of(
             "Whichever read came first, the other read must have found the same elements and"
                 + " possibly more."));
   }
 
-  private static List<Reason> shrunk(Certificate.Shrunk it) {
+  private static List<Reason> shrunk(Certificate.Shrunk certificate) {
     return List.of(
-        acknowledged(it.earlier()),
+        describeAcknowledged(certificate.earlier()),
         Reason.of("A later read, begun at %s, found less: %s. But nothing is ever removed.")
-            .formatted(at(began(it.later())), phrase(it.later())));
+            .formatted(at(began(certificate.later())), phrase(certificate.later())));
   }
 
-  private static List<Reason> misordered(Certificate.Misordered it) {
+  private static List<Reason> misordered(Certificate.Misordered certificate) {
     return List.of(
-        acknowledged(it.first()),
+        describeAcknowledged(certificate.first()),
         Reason.of("A later operation began at %s: %s.")
-            .formatted(at(began(it.second())), phrase(it.second())),
+            .formatted(at(began(certificate.second())), phrase(certificate.second())),
         Reason.of("But %s: it found %s without %s before it.")
-            .formatted(phrase(it.read()), argument(it.second()), argument(it.first())));
+            .formatted(
+                phrase(certificate.read()),
+                argument(certificate.second()),
+                argument(certificate.first())));
   }
 
-  private static List<Reason> miscounted(Certificate.Miscounted it) {
+  private static List<Reason> miscounted(Certificate.Miscounted certificate) {
     List<Reason> lines = new ArrayList<>();
-    it.since().map(CertificateExplainer::happened).ifPresent(lines::add);
-    lines.add(happened(it.read()));
-    String since = it.since().isPresent() ? " since that read" : "";
-    if (it.count() < 0) {
+    certificate.since().map(CertificateExplainer::describe).ifPresent(lines::add);
+    lines.add(describe(certificate.read()));
+    String since = certificate.since().isPresent() ? " since that read" : "";
+    if (certificate.count() < 0) {
       lines.add(Reason.of("No number of additions gives that count."));
-    } else if (it.isTooMany()) {
+    } else if (certificate.isTooMany()) {
       lines.add(
           Reason.of("But only %d additions had begun by then%s, so the count cannot be higher.")
-              .formatted(it.count(), since));
-    } else if (it.since().isPresent()) {
+              .formatted(certificate.count(), since));
+    } else if (certificate.since().isPresent()) {
       lines.add(
           Reason.of("The second read began after the first returned, so it must not find less."));
     } else {
       lines.add(
           Reason.of("But at least %d additions were acknowledged before it began.")
-              .formatted(it.count()));
+              .formatted(certificate.count()));
     }
     return lines;
   }
 
-  private static List<Reason> noOrder(Certificate.NoOrder it) {
+  private static List<Reason> noOrder(Certificate.NoOrder certificate) {
     List<Operation> others =
-        it.operations().stream().filter(operation -> !operation.equals(it.refused())).toList();
+        certificate.operations().stream()
+            .filter(operation -> !operation.equals(certificate.refused()))
+            .toList();
     int earlier = Math.max(0, others.size() - NAMED_MAX);
     List<Reason> lines = new ArrayList<>();
     if (earlier > 0) {
       lines.add(Reason.of("%,d earlier operations are not listed.").formatted(earlier));
     }
-    others.subList(earlier, others.size()).forEach(other -> lines.add(happened(other)));
-    lines.add(happened(it.refused()));
+    others.subList(earlier, others.size()).forEach(other -> lines.add(describe(other)));
+    lines.add(describe(certificate.refused()));
     return lines;
   }
 
-  private static Reason happened(Operation operation) {
-    return Reason.of(capital(phrase(operation)), ".");
+  private static Reason describe(Operation operation) {
+    return Reason.of(capitalize(phrase(operation)), ".");
   }
 
-  private static Reason acknowledged(Operation operation) {
+  private static Reason describeAcknowledged(Operation operation) {
     return Reason.of("%s, acknowledged at %s.")
-        .formatted(capital(phrase(operation)), at(ended(operation)));
+        .formatted(capitalize(phrase(operation)), at(ended(operation)));
   }
 
   private static String argument(Operation operation) {
     return value(operation.invocation().value());
   }
 
-  private static Reason capital(Reason phrase) {
-    return phrase.mapTexts(text -> text.replaceFirst("^process", "Process"));
+  private static Reason capitalize(Reason phrase) {
+    return phrase.mapStrings(text -> text.replaceFirst("^process", "Process"));
   }
 }

@@ -1,6 +1,6 @@
 package minos.check.proof;
 
-import static minos.check.proof.CertificateCheck.unless;
+import static minos.check.proof.CertificateCheck.objectUnless;
 
 import java.util.HashSet;
 import java.util.List;
@@ -13,72 +13,73 @@ import minos.model.ListAppend;
 import org.jspecify.annotations.Nullable;
 
 /** Checks certificates about sets and lists. */
-record CollectionCertificateCheck(OperationEffects contents, List<Operation> history) {
+record CollectionCertificateCheck(OperationEffects effects, List<Operation> history) {
 
-  Optional<String> check(Certificate.Lost it) {
-    return unless(
-        (isRead(it.read()) || contents.model() instanceof Elements)
-            && adds(it.add())
-            && RealTimeOrder.precedes(it.add(), it.read())
-            && contents.lacked(it.read(), value(it.add()))
-            && history.stream().noneMatch(operation -> mayRemoveBetween(operation, it)),
+  Optional<String> check(Certificate.Lost certificate) {
+    return objectUnless(
+        (isRead(certificate.read()) || effects.model() instanceof Elements)
+            && adds(certificate.add())
+            && RealTimeOrder.precedes(certificate.add(), certificate.read())
+            && effects.lacked(certificate.read(), value(certificate.add()))
+            && history.stream().noneMatch(operation -> mayRemoveBetween(operation, certificate)),
         "The read found the element, or the element may have been removed.");
   }
 
-  private static boolean mayRemoveBetween(Operation operation, Certificate.Lost it) {
+  private static boolean mayRemoveBetween(Operation operation, Certificate.Lost certificate) {
     return operation.f().equals("remove")
         && !operation.isFailed()
-        && !operation.equals(it.read())
-        && value(it.add()).equals(operation.invocation().value())
-        && RealTimeOrder.began(operation) < RealTimeOrder.ended(it.read())
-        && !RealTimeOrder.precedes(operation, it.add());
+        && !operation.equals(certificate.read())
+        && value(certificate.add()).equals(operation.invocation().value())
+        && RealTimeOrder.began(operation) < RealTimeOrder.ended(certificate.read())
+        && !RealTimeOrder.precedes(operation, certificate.add());
   }
 
-  Optional<String> check(Certificate.Apart it) {
-    return unless(
-        isRead(it.one())
-            && isRead(it.other())
-            && !isAsMuch(it.one(), it.other())
-            && !isAsMuch(it.other(), it.one()),
+  Optional<String> check(Certificate.Apart certificate) {
+    return objectUnless(
+        isRead(certificate.one())
+            && isRead(certificate.other())
+            && !includes(certificate.one(), certificate.other())
+            && !includes(certificate.other(), certificate.one()),
         "One of the reads found everything that the other one found.");
   }
 
-  Optional<String> check(Certificate.Shrunk it) {
-    return unless(
-        isRead(it.earlier())
-            && isRead(it.later())
-            && RealTimeOrder.precedes(it.earlier(), it.later())
-            && !isAsMuch(it.later(), it.earlier()),
+  Optional<String> check(Certificate.Shrunk certificate) {
+    return objectUnless(
+        isRead(certificate.earlier())
+            && isRead(certificate.later())
+            && RealTimeOrder.precedes(certificate.earlier(), certificate.later())
+            && !includes(certificate.later(), certificate.earlier()),
         "The later read found everything that the earlier one found.");
   }
 
-  Optional<String> check(Certificate.Misordered it) {
-    Object first = value(it.first());
-    Object second = value(it.second());
-    boolean shown =
-        isRead(it.read())
-            && adds(it.first())
-            && adds(it.second())
-            && OperationEffects.read(it.read()).contains(second)
-            && isMissingBefore(it.read(), first, second);
+  Optional<String> check(Certificate.Misordered certificate) {
+    Object first = value(certificate.first());
+    Object second = value(certificate.second());
+    boolean readShowsMisorder =
+        isRead(certificate.read())
+            && adds(certificate.first())
+            && adds(certificate.second())
+            && OperationEffects.resultList(certificate.read()).contains(second)
+            && isMissingBefore(certificate.read(), first, second);
     boolean firstWasFirst =
         history.stream()
-            .filter(operation -> contents.mayPut(operation, second))
-            .allMatch(put -> RealTimeOrder.precedes(it.first(), put));
-    return unless(shown && firstWasFirst, "The read may have the elements in the right order.");
+            .filter(operation -> effects.mayPut(operation, second))
+            .allMatch(put -> RealTimeOrder.precedes(certificate.first(), put));
+    return objectUnless(
+        readShowsMisorder && firstWasFirst, "The read may have the elements in the right order.");
   }
 
   private boolean isMissingBefore(Operation read, @Nullable Object first, Object second) {
-    List<?> found = OperationEffects.read(read);
+    List<?> found = OperationEffects.resultList(read);
     return !found.contains(first)
-        || (contents.model() instanceof ListAppend && found.indexOf(second) < found.indexOf(first));
+        || (effects.model() instanceof ListAppend && found.indexOf(second) < found.indexOf(first));
   }
 
   /** Whether one read found all that the other found. */
-  private boolean isAsMuch(Operation more, Operation less) {
-    List<?> larger = OperationEffects.read(more);
-    List<?> smaller = OperationEffects.read(less);
-    return contents.model() instanceof ListAppend
+  private boolean includes(Operation more, Operation less) {
+    List<?> larger = OperationEffects.resultList(more);
+    List<?> smaller = OperationEffects.resultList(less);
+    return effects.model() instanceof ListAppend
         ? larger.size() >= smaller.size() && larger.subList(0, smaller.size()).equals(smaller)
         : new HashSet<>(larger).containsAll(smaller);
   }
@@ -87,11 +88,11 @@ record CollectionCertificateCheck(OperationEffects contents, List<Operation> his
     return operation.f().equals("read")
         && operation.isOk()
         && operation.result() instanceof List<?>
-        && (contents.model() instanceof GrowOnlySet || contents.model() instanceof ListAppend);
+        && (effects.model() instanceof GrowOnlySet || effects.model() instanceof ListAppend);
   }
 
   private boolean adds(Operation operation) {
-    return contents.mayPut(operation, value(operation));
+    return effects.mayPut(operation, value(operation));
   }
 
   /** The element that an operation adds. */

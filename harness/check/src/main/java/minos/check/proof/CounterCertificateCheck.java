@@ -1,6 +1,6 @@
 package minos.check.proof;
 
-import static minos.check.proof.CertificateCheck.unless;
+import static minos.check.proof.CertificateCheck.objectUnless;
 import static minos.check.proof.RealTimeOrder.precedes;
 
 import java.util.List;
@@ -14,50 +14,56 @@ import minos.model.Model;
 /** Checks certificates about counters that only increase, or only decrease. */
 record CounterCertificateCheck(Model<?> model, List<Operation> history) {
 
-  Optional<String> check(Certificate.Miscounted it) {
+  Optional<String> check(Certificate.Miscounted certificate) {
     if (!(model instanceof Counter counter) || (hasSign(1) && hasSign(-1))) {
       return Optional.of("The counter both increases and decreases.");
     }
-    OptionalLong count = count(it.read());
+    OptionalLong count = count(certificate.read());
     OptionalLong base =
-        it.since().isPresent() ? count(it.since().get()) : OptionalLong.of(counter.initialCount());
+        certificate.since().isPresent()
+            ? count(certificate.since().get())
+            : OptionalLong.of(counter.initialCount());
     if (count.isEmpty() || base.isEmpty()) {
       return Optional.of("The read found no count.");
     }
-    if (it.since().isPresent() && !it.isTooMany() && !precedes(it.since().get(), it.read())) {
+    if (certificate.since().isPresent()
+        && !certificate.isTooMany()
+        && !precedes(certificate.since().get(), certificate.read())) {
       return Optional.of("The reads may have happened the other way round.");
     }
     long sign = hasSign(-1) ? -1 : 1;
-    long found = sign * Math.subtractExact(count.getAsLong(), base.getAsLong());
-    return it.isTooMany()
-        ? unless(
-            found > sign * sum(possible(it))
-                || (it.since().isEmpty() && found < 0)
-                || isNoMultiple(found),
+    long observedChange = sign * Math.subtractExact(count.getAsLong(), base.getAsLong());
+    return certificate.isTooMany()
+        ? objectUnless(
+            observedChange > sign * sum(possibleAdditions(certificate))
+                || (certificate.since().isEmpty() && observedChange < 0)
+                || isNoMultiple(observedChange),
             "The additions may explain the count.")
-        : unless(found < sign * sum(certain(it)), "The additions may explain the count.");
+        : objectUnless(
+            observedChange < sign * sum(certainAdditions(certificate)),
+            "The additions may explain the count.");
   }
 
-  private Stream<Operation> certain(Certificate.Miscounted it) {
+  private Stream<Operation> certainAdditions(Certificate.Miscounted certificate) {
     return additions()
-        .filter(add -> precedes(add, it.read()))
-        .filter(add -> it.since().map(since -> precedes(since, add)).orElse(true));
+        .filter(add -> precedes(add, certificate.read()))
+        .filter(add -> certificate.since().map(since -> precedes(since, add)).orElse(true));
   }
 
-  private Stream<Operation> possible(Certificate.Miscounted it) {
+  private Stream<Operation> possibleAdditions(Certificate.Miscounted certificate) {
     return additions()
-        .filter(add -> RealTimeOrder.began(add) < RealTimeOrder.ended(it.read()))
-        .filter(add -> it.since().map(since -> !precedes(add, since)).orElse(true));
+        .filter(add -> RealTimeOrder.began(add) < RealTimeOrder.ended(certificate.read()))
+        .filter(add -> certificate.since().map(since -> !precedes(add, since)).orElse(true));
   }
 
   /** Whether all additions add the same number and the difference is no multiple of it. */
   private boolean isNoMultiple(long difference) {
-    List<Long> units = additions().map(CounterCertificateCheck::added).distinct().toList();
+    List<Long> units = additions().map(CounterCertificateCheck::delta).distinct().toList();
     return units.size() == 1 && units.getFirst() != 0 && difference % units.getFirst() != 0;
   }
 
   private boolean hasSign(int sign) {
-    return additions().anyMatch(add -> Long.signum(added(add)) == sign);
+    return additions().anyMatch(add -> Long.signum(delta(add)) == sign);
   }
 
   private Stream<Operation> additions() {
@@ -66,10 +72,10 @@ record CounterCertificateCheck(Model<?> model, List<Operation> history) {
   }
 
   private static long sum(Stream<Operation> additions) {
-    return additions.mapToLong(CounterCertificateCheck::added).reduce(0, Math::addExact);
+    return additions.mapToLong(CounterCertificateCheck::delta).reduce(0, Math::addExact);
   }
 
-  private static long added(Operation operation) {
+  private static long delta(Operation operation) {
     return Counter.added(operation.f(), operation.invocation().value()).orElse(0L);
   }
 

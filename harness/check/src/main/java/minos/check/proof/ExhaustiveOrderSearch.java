@@ -18,86 +18,95 @@ final class ExhaustiveOrderSearch<S> {
   private final Model<S> model;
   private final List<Operation> operations;
   private final List<Call> calls = new ArrayList<>();
-  private final long[] ended;
-  private final long limit;
+  private final long[] completionIndices;
+  private final long maxConfigurations;
 
-  /** Whether a beginning should have each operation. */
-  private final boolean[] wanted;
+  /** For each operation, whether it counts towards the length of a prefix. */
+  private final boolean[] isCounted;
 
-  private final Set<Tried<S>> tried = new HashSet<>();
+  private final Set<Configuration<S>> tried = new HashSet<>();
   private final BitSet placed = new BitSet();
   private final List<Integer> order = new ArrayList<>();
-  private final List<Beginning<S>> longest = new ArrayList<>();
+  private final List<Prefix<S>> longestPrefixes = new ArrayList<>();
   private int explained;
   private int mostExplained = -1;
 
-  private record Tried<S>(BitSet placed, S state) {}
+  private record Configuration<S>(BitSet placed, S state) {}
 
   /** Indices of operations in a legal order, and the state after them. */
-  private record Beginning<S>(List<Integer> order, S state) {}
+  private record Prefix<S>(List<Integer> order, S state) {}
 
   /**
    * The result of trying all orders.
    *
    * @param explained whether one of the orders is legal; empty if there were too many to tell
    * @param configurations how many pairs of placed operations and state were tried
-   * @param longest legal beginnings with the most operations that certainly happened, not counting
-   *     the one that is refused; each has another state at its end
+   * @param longestPrefixes the legal prefixes with the most operations that certainly happened, not
+   *     counting the refused operation; each ends in a different state
    */
-  record Outcome(Optional<Boolean> explained, int configurations, List<List<Step>> longest) {}
+  record Outcome(
+      Optional<Boolean> explained, int configurations, List<List<Step>> longestPrefixes) {}
 
   private ExhaustiveOrderSearch(
-      Model<S> model, List<Operation> operations, long until, long limit) {
+      Model<S> model, List<Operation> operations, long until, long maxConfigurations) {
     this.model = model;
     this.operations = operations;
-    this.limit = limit;
-    ended = new long[operations.size()];
-    wanted = new boolean[operations.size()];
-    for (int i = 0; i < ended.length; i++) {
+    this.maxConfigurations = maxConfigurations;
+    completionIndices = new long[operations.size()];
+    isCounted = new boolean[operations.size()];
+    for (int i = 0; i < completionIndices.length; i++) {
       long end = RealTimeOrder.ended(operations.get(i));
-      ended[i] = end <= until ? end : RealTimeOrder.NEVER;
-      wanted[i] = end < until;
+      completionIndices[i] = end <= until ? end : RealTimeOrder.NEVER;
+      isCounted[i] = end < until;
       calls.add(Call.forModel(model, operations.get(i)));
     }
   }
 
   /**
-   * @param until the index of the last visible event, at which the operation returned that is
-   *     refused: others that end later may or may not have happened by then
-   * @param limit the most configurations to try
+   * Runs the search.
+   *
+   * @param until the index at which the refused operation returned; operations that end later may
+   *     or may not have happened by then
+   * @param maxConfigurations the maximum number of configurations to try
    */
-  static Outcome of(Model<?> model, List<Operation> operations, long until, long limit) {
-    return new ExhaustiveOrderSearch<>(model, operations, until, limit).outcome();
+  static Outcome of(
+      Model<?> model, List<Operation> operations, long until, long maxConfigurations) {
+    return new ExhaustiveOrderSearch<>(model, operations, until, maxConfigurations).outcome();
   }
 
   private Outcome outcome() {
     if (operations.size() > DEPTH_MAX) {
       return new Outcome(Optional.empty(), 0, List.of());
     }
-    boolean found = goesOn(model.initial());
-    boolean known = found || tried.size() < limit;
+    boolean found = searchFrom(model.initial());
+    boolean isDecided = found || tried.size() < maxConfigurations;
     return new Outcome(
-        known ? Optional.of(found) : Optional.empty(),
+        isDecided ? Optional.of(found) : Optional.empty(),
         tried.size(),
-        longest.stream().map(this::prefix).toList());
+        longestPrefixes.stream().map(this::toSteps).toList());
   }
 
-  private boolean goesOn(S state) {
-    if (tried.size() >= limit || !tried.add(new Tried<>((BitSet) placed.clone(), state))) {
+  private boolean searchFrom(S state) {
+    if (tried.size() >= maxConfigurations
+        || !tried.add(new Configuration<>((BitSet) placed.clone(), state))) {
       return false;
     }
     long firstEnd = RealTimeOrder.NEVER;
-    for (int i = placed.nextClearBit(0); i < ended.length; i = placed.nextClearBit(i + 1)) {
-      firstEnd = Math.min(firstEnd, ended[i]);
+    for (int i = placed.nextClearBit(0);
+        i < completionIndices.length;
+        i = placed.nextClearBit(i + 1)) {
+      firstEnd = Math.min(firstEnd, completionIndices[i]);
     }
     if (firstEnd == RealTimeOrder.NEVER) {
       return true;
     }
-    note(state);
-    for (int i = placed.nextClearBit(0); i < ended.length; i = placed.nextClearBit(i + 1)) {
+    recordIfLongest(state);
+    for (int i = placed.nextClearBit(0);
+        i < completionIndices.length;
+        i = placed.nextClearBit(i + 1)) {
       if (RealTimeOrder.began(operations.get(i)) < firstEnd) {
         Optional<S> next = model.step(state, calls.get(i));
-        if (next.isPresent() && goesOn(i, next.get())) {
+        if (next.isPresent() && searchFrom(i, next.get())) {
           return true;
         }
       }
@@ -105,29 +114,29 @@ final class ExhaustiveOrderSearch<S> {
     return false;
   }
 
-  private boolean goesOn(int next, S state) {
-    int more = wanted[next] ? 1 : 0;
+  private boolean searchFrom(int next, S state) {
+    int more = isCounted[next] ? 1 : 0;
     placed.set(next);
     order.add(next);
     explained += more;
-    boolean found = goesOn(state);
+    boolean found = searchFrom(state);
     explained -= more;
     order.removeLast();
     placed.clear(next);
     return found;
   }
 
-  private void note(S state) {
+  private void recordIfLongest(S state) {
     if (explained < mostExplained) {
       return;
     }
     if (explained > mostExplained) {
-      longest.clear();
+      longestPrefixes.clear();
       mostExplained = explained;
     }
-    if (longest.size() < PREFIXES_MAX
-        && longest.stream().noneMatch(other -> looksAlike(other.state(), state))) {
-      longest.add(new Beginning<>(List.copyOf(order), state));
+    if (longestPrefixes.size() < PREFIXES_MAX
+        && longestPrefixes.stream().noneMatch(other -> looksAlike(other.state(), state))) {
+      longestPrefixes.add(new Prefix<>(List.copyOf(order), state));
     }
   }
 
@@ -135,10 +144,10 @@ final class ExhaustiveOrderSearch<S> {
     return model.describe(one).equals(model.describe(other));
   }
 
-  private List<Step> prefix(Beginning<S> beginning) {
+  private List<Step> toSteps(Prefix<S> prefix) {
     List<Step> steps = new ArrayList<>();
     S state = model.initial();
-    for (int next : beginning.order()) {
+    for (int next : prefix.order()) {
       state = model.step(state, calls.get(next)).orElseThrow();
       steps.add(new Step(operations.get(next), model.describe(state)));
     }

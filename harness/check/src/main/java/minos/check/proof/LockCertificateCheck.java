@@ -1,6 +1,6 @@
 package minos.check.proof;
 
-import static minos.check.proof.CertificateCheck.unless;
+import static minos.check.proof.CertificateCheck.objectUnless;
 import static minos.check.proof.RealTimeOrder.precedes;
 
 import java.util.List;
@@ -13,32 +13,37 @@ import minos.model.Model;
 /** Checks certificates about locks with fencing tokens. */
 record LockCertificateCheck(Model<?> model, List<Operation> history) {
 
-  Optional<String> check(Certificate.HeldTwice it) {
-    if (!isAcquire(it.first()) || !isAcquire(it.second()) || it.first().equals(it.second())) {
+  Optional<String> check(Certificate.HeldTwice certificate) {
+    if (!isAcquire(certificate.first())
+        || !isAcquire(certificate.second())
+        || certificate.first().equals(certificate.second())) {
       return Optional.of("The operations are not two successful acquires.");
     }
-    long end = Math.max(RealTimeOrder.ended(it.first()), RealTimeOrder.ended(it.second()));
-    return unless(
+    long end =
+        Math.max(
+            RealTimeOrder.ended(certificate.first()), RealTimeOrder.ended(certificate.second()));
+    return objectUnless(
         history.stream()
             .filter(operation -> operation.f().equals("release") && !operation.isFailed())
             .filter(release -> RealTimeOrder.began(release) < end)
-            .allMatch(release -> precedes(release, it.first()) && precedes(release, it.second())),
+            .allMatch(release ->
+                precedes(release, certificate.first()) && precedes(release, certificate.second())),
         "The lock may have been released in between.");
   }
 
-  Optional<String> check(Certificate.TokenFell it) {
-    OptionalLong earlier = token(it.earlier());
-    OptionalLong later = token(it.later());
-    if (earlier.isEmpty() || later.isEmpty() || it.earlier().equals(it.later())) {
+  Optional<String> check(Certificate.TokenFell certificate) {
+    OptionalLong earlier = token(certificate.earlier());
+    OptionalLong later = token(certificate.later());
+    if (earlier.isEmpty() || later.isEmpty() || certificate.earlier().equals(certificate.later())) {
       return Optional.of("The operations did not both return a token.");
     }
     boolean fell = earlier.getAsLong() > later.getAsLong();
     boolean same = earlier.getAsLong() == later.getAsLong();
-    boolean isOrdered = precedes(it.earlier(), it.later());
-    return unless(
+    boolean isOrdered = precedes(certificate.earlier(), certificate.later());
+    return objectUnless(
         isOrdered
-            ? fell || (same && isAcquire(it.later()))
-            : same && isAcquire(it.earlier()) && isAcquire(it.later()),
+            ? fell || (same && isAcquire(certificate.later()))
+            : same && isAcquire(certificate.earlier()) && isAcquire(certificate.later()),
         "The token may have increased.");
   }
 
@@ -48,9 +53,9 @@ record LockCertificateCheck(Model<?> model, List<Operation> history) {
 
   /** The lock's token while the operation took effect. */
   private OptionalLong token(Operation operation) {
-    Object said =
+    Object value =
         operation.f().equals("release") ? operation.invocation().value() : operation.result();
-    return model instanceof FencedLock && operation.isOk() && said instanceof Long token
+    return model instanceof FencedLock && operation.isOk() && value instanceof Long token
         ? OptionalLong.of(token)
         : OptionalLong.empty();
   }

@@ -11,31 +11,31 @@ import java.util.stream.Stream;
 import minos.history.Operation;
 
 /**
- * Completes the operations of a contradiction to a history of its own: one that is found invalid
- * for the same reason. Without the write of a value that they only read, the reason would be that
- * nobody wrote it.
+ * Extends the operations of a contradiction to a standalone history that is invalid for the same
+ * reason. Without the writes of the values that they read, a checker would instead report that
+ * nobody wrote these values.
  */
 public final class MissingWrites {
   private MissingWrites() {}
 
   /**
-   * Returns the operations of the contradiction with those that wrote what they found, ordered by
-   * start time.
+   * Returns the operations of the contradiction and the writes of the values that they read, in
+   * order of invocation.
    *
    * @param core the operations that contradict each other
-   * @param object all operations on the same object
+   * @param objectHistory all operations on the same object
    */
-  public static List<Operation> added(List<Operation> core, List<Operation> object) {
+  public static List<Operation> addTo(List<Operation> core, List<Operation> objectHistory) {
     Set<Operation> all = new LinkedHashSet<>(core);
     List<Operation> unexplained = core;
     while (!unexplained.isEmpty()) {
-      Set<Object> found =
+      Set<Object> readValues =
           unexplained.stream().flatMap(MissingWrites::values).collect(Collectors.toSet());
-      all.forEach(operation -> found.remove(OperationEffects.put(operation)));
+      all.forEach(operation -> readValues.remove(OperationEffects.writtenValue(operation)));
       unexplained =
-          object.stream()
+          objectHistory.stream()
               .filter(operation -> !operation.isFailed() && !all.contains(operation))
-              .filter(operation -> found.contains(OperationEffects.put(operation)))
+              .filter(operation -> readValues.contains(OperationEffects.writtenValue(operation)))
               .toList();
       all.addAll(unexplained);
     }
@@ -44,7 +44,10 @@ public final class MissingWrites {
         .toList();
   }
 
-  /** What the operation found, and what it was called with: a compare-and-set names both there. */
+  /**
+   * The values in the operation's result and argument; a compare-and-set has both its values in the
+   * argument.
+   */
   private static Stream<Object> values(Operation operation) {
     return !operation.isFailed()
         ? Stream.of(

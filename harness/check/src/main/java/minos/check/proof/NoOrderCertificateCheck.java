@@ -19,37 +19,37 @@ import minos.model.Stack;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Checks a certificate that lists operations without a legal order: tries all orders of them, and
+ * Checks a certificate that lists operations without a legal order: tries all their orders, and
  * makes sure that no other operation can explain their results.
  *
- * <p>An operation outside can be left out if it only reads; if it is about other values, in sets,
- * queues and stacks; and, in an object of one value, if none of the operations inside can have
- * found what it left: it began too late, or a third operation replaced its value in time.
+ * <p>An unlisted operation is irrelevant if it only reads, or if it concerns other values of a set,
+ * queue or stack. In an object of one value, it is irrelevant if no listed operation can have read
+ * its write: it began too late, or a third operation replaced its value first.
  */
 record NoOrderCertificateCheck(Model<?> model, List<Operation> history) {
   private static final int CONFIGURATIONS_MAX = 200_000;
 
-  /** What a call finds and leaves at one place of the object. */
-  private record Touch(Object place, Access access) {}
+  /** What a call reads and writes at one location of the object. */
+  private record LocatedAccess(Object location, Access access) {}
 
-  Optional<String> check(Certificate.NoOrder it) {
-    long until = ended(it.refused());
-    if (until == RealTimeOrder.NEVER || !it.operations().contains(it.refused())) {
+  Optional<String> check(Certificate.NoOrder certificate) {
+    long until = ended(certificate.refused());
+    if (until == RealTimeOrder.NEVER || !certificate.operations().contains(certificate.refused())) {
       return Optional.of("The operation that no order explains may have had no effect.");
     }
-    Set<Operation> inside = Set.copyOf(it.operations());
+    Set<Operation> listed = Set.copyOf(certificate.operations());
     Optional<Operation> needed =
         history.stream()
             .filter(operation -> !operation.isFailed() && began(operation) < until)
-            .filter(operation -> !inside.contains(operation))
-            .filter(operation -> !canBeLeftOut(operation, it.operations(), until))
+            .filter(operation -> !listed.contains(operation))
+            .filter(operation -> !canBeLeftOut(operation, certificate.operations(), until))
             .findFirst();
     if (needed.isPresent()) {
       return Optional.of(
           "The %s at index %d may explain the listed operations."
               .formatted(needed.get().f(), began(needed.get())));
     }
-    return ExhaustiveOrderSearch.of(model, it.operations(), until, CONFIGURATIONS_MAX)
+    return ExhaustiveOrderSearch.of(model, certificate.operations(), until, CONFIGURATIONS_MAX)
         .explained()
         .map(explained ->
             explained
@@ -58,45 +58,46 @@ record NoOrderCertificateCheck(Model<?> model, List<Operation> history) {
         .orElse(Optional.of("The listed operations have too many orders to try them all again."));
   }
 
-  private boolean canBeLeftOut(Operation operation, List<Operation> inside, long until) {
+  private boolean canBeLeftOut(Operation operation, List<Operation> listed, long until) {
     if (model.onlyReads(Call.forModel(model, operation))) {
       return true;
     }
     if (model instanceof Elements || model.access(Call.forModel(model, operation)).isPresent()) {
-      return isNoSource(operation, inside, until);
+      return isNoSource(operation, listed, until);
     }
     return switch (model) {
-      case FifoQueue queue -> isOfOtherValues(operation, inside, until);
-      case PriorityQueue queue -> isOfOtherValues(operation, inside, until);
-      case Stack stack -> isOfOtherValues(operation, inside, until);
+      case FifoQueue queue -> usesOtherValues(operation, listed, until);
+      case PriorityQueue queue -> usesOtherValues(operation, listed, until);
+      case Stack stack -> usesOtherValues(operation, listed, until);
       default -> false;
     };
   }
 
   /** Whether the operation only concerns values that the listed operations do not use. */
-  private static boolean isOfOtherValues(Operation operation, List<Operation> inside, long until) {
-    boolean takes = operation.invocation().value() == null;
-    if (takes && ended(operation) > until && areAllTaken(inside, until)) {
+  private static boolean usesOtherValues(Operation operation, List<Operation> listed, long until) {
+    boolean isRemoval = operation.invocation().value() == null;
+    if (isRemoval && ended(operation) > until && areAllTaken(listed, until)) {
       return true;
     }
     Object value = value(operation);
     return value != null
-        && inside.stream()
+        && listed.stream()
             .filter(other -> ended(other) <= until || other.isUnknown())
             .noneMatch(other -> Objects.equals(value(other), value));
   }
 
   /** Whether the listed operations removed every value that they added, up to an event. */
-  private static boolean areAllTaken(List<Operation> inside, long until) {
-    return inside.stream()
+  private static boolean areAllTaken(List<Operation> listed, long until) {
+    return listed.stream()
         .filter(put -> put.invocation().value() != null)
-        .allMatch(put -> count(inside, put, true, until) <= count(inside, put, false, until));
+        .allMatch(put -> count(listed, put, true, until) <= count(listed, put, false, until));
   }
 
-  private static long count(List<Operation> inside, Operation like, boolean put, long until) {
-    return inside.stream()
-        .filter(operation -> (operation.invocation().value() != null) == put)
-        .filter(operation -> put || ended(operation) <= until)
+  private static long count(
+      List<Operation> listed, Operation like, boolean countsAdditions, long until) {
+    return listed.stream()
+        .filter(operation -> (operation.invocation().value() != null) == countsAdditions)
+        .filter(operation -> countsAdditions || ended(operation) <= until)
         .filter(operation -> Objects.equals(value(operation), value(like)))
         .count();
   }
@@ -107,51 +108,53 @@ record NoOrderCertificateCheck(Model<?> model, List<Operation> history) {
     return argument == null && operation.isOk() ? operation.result() : argument;
   }
 
-  private boolean isNoSource(Operation operation, List<Operation> inside, long until) {
-    Optional<Touch> touch = touch(operation);
-    return touch.isPresent()
-        && inside.stream()
+  private boolean isNoSource(Operation operation, List<Operation> listed, long until) {
+    Optional<LocatedAccess> locatedAccess = locatedAccess(operation);
+    return locatedAccess.isPresent()
+        && listed.stream()
             .filter(
-                finder -> ended(finder) <= until || !model.onlyReads(Call.forModel(model, finder)))
-            .allMatch(finder ->
-                touch(finder)
-                    .map(found -> !mayBeSource(operation, touch.get(), finder, found))
+                reader -> ended(reader) <= until || !model.onlyReads(Call.forModel(model, reader)))
+            .allMatch(reader ->
+                locatedAccess(reader)
+                    .map(found -> !mayBeSource(operation, locatedAccess.get(), reader, found))
                     .orElse(false));
   }
 
-  private boolean mayBeSource(Operation source, Touch left, Operation finder, Touch found) {
-    Access access = found.access();
-    return left.place().equals(found.place())
+  private boolean mayBeSource(
+      Operation source, LocatedAccess write, Operation reader, LocatedAccess read) {
+    Access access = read.access();
+    return write.location().equals(read.location())
         && access.finds()
-        && left.access().leaves()
-        && Objects.equals(left.access().left(), access.found())
-        && began(source) < ended(finder)
+        && write.access().leaves()
+        && Objects.equals(write.access().left(), access.found())
+        && began(source) < ended(reader)
         && history.stream()
             .filter(between -> precedes(source, between))
-            .filter(between -> precedes(between, finder))
-            .flatMap(between -> touch(between).stream())
-            .filter(between -> between.place().equals(found.place()))
-            .noneMatch(between -> isAnother(between.access(), access.found()));
+            .filter(between -> precedes(between, reader))
+            .flatMap(between -> locatedAccess(between).stream())
+            .filter(between -> between.location().equals(read.location()))
+            .noneMatch(between -> provesReplacement(between.access(), access.found()));
   }
 
-  private static boolean isAnother(Access between, @Nullable Object value) {
+  private static boolean provesReplacement(Access between, @Nullable Object value) {
     return between.leaves() || (between.finds() && !Objects.equals(between.found(), value));
   }
 
-  private Optional<Touch> touch(Operation operation) {
+  private Optional<LocatedAccess> locatedAccess(Operation operation) {
     Call call = Call.forModel(model, operation);
     if (!(model instanceof Elements)) {
-      return model.access(call).map(access -> new Touch("", access));
+      return model.access(call).map(access -> new LocatedAccess("", access));
     }
     Object element = call.argument();
     if (element == null || call.f().equals("read")) {
       return Optional.empty();
     }
     boolean adds = call.f().equals("add");
-    Optional<Boolean> found = OperationEffects.wasThere(operation);
+    Optional<Boolean> wasPresent = OperationEffects.wasPresent(operation);
     boolean changes =
-        !call.f().equals("contains") && found.map(there -> adds != there).orElse(true);
+        !call.f().equals("contains") && wasPresent.map(there -> adds != there).orElse(true);
     return Optional.of(
-        new Touch(element, new Access(found.isPresent(), found.orElse(null), changes, adds)));
+        new LocatedAccess(
+            element, new Access(wasPresent.isPresent(), wasPresent.orElse(null), changes, adds)));
   }
 }

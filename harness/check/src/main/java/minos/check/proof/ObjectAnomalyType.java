@@ -1,7 +1,7 @@
 package minos.check.proof;
 
 import static minos.check.proof.OperationFormatter.additions;
-import static minos.check.proof.OperationFormatter.either;
+import static minos.check.proof.OperationFormatter.joinWithOr;
 import static minos.check.proof.OperationFormatter.list;
 import static minos.check.proof.OperationFormatter.phrase;
 import static minos.check.proof.OperationFormatter.times;
@@ -29,22 +29,22 @@ enum ObjectAnomalyType {
               .formatted(
                   phrase(it.finder()),
                   value(it.value()),
-                  OperationFormatter.put(it),
-                  OperationFormatter.who(it.puts().getFirst()))),
+                  OperationFormatter.writeVerb(it),
+                  OperationFormatter.processAndPosition(it.puts().getFirst()))),
   WRONG_TYPE(
       "wrong type",
       Certificate.Unfounded.class,
       it ->
           it.puts().stream()
-              .anyMatch(put -> !Objects.equals(OperationEffects.put(put), it.value())),
+              .anyMatch(put -> !Objects.equals(OperationEffects.writtenValue(put), it.value())),
       it ->
           Reason.of("%s, %s is %s, but %s, which is %s")
               .formatted(
                   phrase(it.finder()),
-                  OperationFormatter.which(it),
+                  OperationFormatter.whichClause(it),
                   OperationFormatter.type(it.value()),
                   list(it.puts()),
-                  OperationFormatter.type(OperationEffects.put(it.puts().getFirst())))),
+                  OperationFormatter.type(OperationEffects.writtenValue(it.puts().getFirst())))),
   READ_TOO_EARLY(
       "read from the future",
       Certificate.Unfounded.class,
@@ -54,7 +54,7 @@ enum ObjectAnomalyType {
               .formatted(
                   phrase(it.finder()),
                   value(it.value()),
-                  OperationFormatter.put(it),
+                  OperationFormatter.writeVerb(it),
                   list(it.puts()))),
   LOCK_NEVER_ACQUIRED(
       "a lock released that was free",
@@ -66,7 +66,7 @@ enum ObjectAnomalyType {
       Certificate.Unfounded.class,
       it ->
           Reason.of("%s, but nobody had %s %s before")
-              .formatted(phrase(it.finder()), OperationFormatter.put(it), value(it.value()))),
+              .formatted(phrase(it.finder()), OperationFormatter.writeVerb(it), value(it.value()))),
 
   LOST_WRITE(
       "lost write",
@@ -108,7 +108,7 @@ enum ObjectAnomalyType {
                   phrase(it.finder()),
                   value(it.value()),
                   it.finder().f(),
-                  OperationFormatter.thenOther(it.seen(), it.since()))),
+                  OperationFormatter.joinWithThen(it.seen(), it.since()))),
   READS_DISAGREE(
       "reads that exclude each other",
       Certificate.Disagreement.class,
@@ -206,7 +206,7 @@ enum ObjectAnomalyType {
       it -> it.refused().f().equals("pop") && it.isCertain(),
       it ->
           Reason.of("%s, but the stack was %s, with its top last")
-              .formatted(phrase(it.refused()), either(it.possible()))),
+              .formatted(phrase(it.refused()), joinWithOr(it.possible()))),
 
   LOST_ELEMENT(
       "lost element",
@@ -291,19 +291,21 @@ enum ObjectAnomalyType {
   REPEATED_ELEMENT(
       "duplicate element",
       Certificate.NoOrder.class,
-      it -> OperationEffects.repeated(it.refused(), it.operations()).isPresent(),
+      it -> OperationEffects.duplicateElement(it.refused(), it.operations()).isPresent(),
       it ->
           Reason.of("%s, which has %s more often than it was added")
               .formatted(
                   phrase(it.refused()),
-                  value(OperationEffects.repeated(it.refused(), it.operations()).orElseThrow()))),
+                  value(
+                      OperationEffects.duplicateElement(it.refused(), it.operations())
+                          .orElseThrow()))),
   WRONG_STATE(
       "no order",
       Certificate.NoOrder.class,
       Certificate.NoOrder::isCertain,
       it ->
           Reason.of("%s, but the state was %s in every possible order")
-              .formatted(phrase(it.refused()), either(it.possible()))),
+              .formatted(phrase(it.refused()), joinWithOr(it.possible()))),
   NO_ORDER(
       "no order",
       Certificate.NoOrder.class,
@@ -314,7 +316,7 @@ enum ObjectAnomalyType {
                   it.possible().isEmpty()
                       ? ""
                       : ": the state could be %s, or one left by an operation of unknown outcome"
-                          .formatted(either(it.possible())))),
+                          .formatted(joinWithOr(it.possible())))),
 
   /** An anomaly whose certificate contains the sentence, such as a cycle of transactions. */
   TOLD("", Certificate.Told.class, Certificate.Told::evidence);
@@ -325,15 +327,18 @@ enum ObjectAnomalyType {
 
   /** Creates the type for all certificates of a class to which no earlier type applies. */
   <C extends Certificate> ObjectAnomalyType(
-      String title, Class<C> of, Function<C, Reason> evidence) {
-    this(title, of, it -> true, evidence);
+      String title, Class<C> certificateType, Function<C, Reason> evidence) {
+    this(title, certificateType, it -> true, evidence);
   }
 
   <C extends Certificate> ObjectAnomalyType(
-      String title, Class<C> of, Predicate<C> when, Function<C, Reason> evidence) {
+      String title,
+      Class<C> certificateType,
+      Predicate<C> condition,
+      Function<C, Reason> evidence) {
     this.title = title;
-    this.applies = it -> of.isInstance(it) && when.test(of.cast(it));
-    this.evidence = it -> evidence.apply(of.cast(it));
+    this.applies = it -> certificateType.isInstance(it) && condition.test(certificateType.cast(it));
+    this.evidence = it -> evidence.apply(certificateType.cast(it));
   }
 
   static ObjectAnomalyType of(Certificate certificate) {
@@ -356,13 +361,13 @@ enum ObjectAnomalyType {
   /**
    * Describes the anomaly and its evidence in one sentence.
    *
-   * @param key of the object, if the sentence is to name it
+   * @param key the object's key; null to leave it out
    */
   Reason sentence(Certificate certificate, @Nullable Object key) {
-    Reason words = Reason.of(evidence.apply(certificate), this == TOLD ? "" : ".");
+    Reason description = Reason.of(evidence.apply(certificate), this == TOLD ? "" : ".");
     if (certificate instanceof Certificate.Told told && !told.isTitled()) {
-      return Reason.of(key == null ? "" : "key " + key + ": ", words);
+      return Reason.of(key == null ? "" : "key " + key + ": ", description);
     }
-    return Reason.of(certificate.rule(), key == null ? "" : " on key " + key, ": ", words);
+    return Reason.of(certificate.rule(), key == null ? "" : " on key " + key, ": ", description);
   }
 }

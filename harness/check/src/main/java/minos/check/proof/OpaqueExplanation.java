@@ -10,26 +10,26 @@ import minos.history.Operation;
 /**
  * Explains a violation of a user's model, in words that assume nothing about its operations.
  *
- * @param possible the states in which the refused operation was tried last
+ * @param possibleStates the states in which the refused operation was tried last
  * @param isConfirmed whether all orders of the operations were tried a second time
  */
 public record OpaqueExplanation(
-    Before before,
+    OmittedPrefix omitted,
     List<Operation> operations,
     Operation refused,
-    List<String> possible,
+    List<String> possibleStates,
     Optional<Objection> objection,
     boolean isConfirmed) {
   private static final String RULE = "no order";
   private static final int STATES_MAX = 3;
 
   /**
-   * The operations before the listed ones.
+   * A summary of the operations before the listed ones.
    *
-   * @param states that they can lead to; empty if time ran out
-   * @param unknown further ones of unknown outcome, which may take effect later
+   * @param states the states that they can lead to; empty if time ran out
+   * @param unknown the number of further operations of unknown outcome, which may take effect later
    */
-  public record Before(int operations, List<String> states, int unknown) {}
+  public record OmittedPrefix(int operations, List<String> states, int unknown) {}
 
   /** The model's own reason for refusing the operation in a state. */
   public record Objection(String state, String reason) {}
@@ -37,29 +37,32 @@ public record OpaqueExplanation(
   public Certificate certificate() {
     Reason evidence =
         Reason.of(
-                possible.size() == 1
+                possibleStates.size() == 1
                     ? "%s, but the state was %s in every possible order.%s%s"
                     : "%s, which fits no possible state: %s.%s%s")
             .formatted(
                 OperationFormatter.neutralPhrase(refused),
-                either(possible),
+                either(possibleStates),
                 objection.map(this::quoted).orElse(""),
-                start());
+                describeOmitted());
     return new Certificate.Told(RULE, operations, evidence, true);
   }
 
   /**
-   * @param order a legal one of the operations that returned before the refused one
+   * Explains the violation step by step.
+   *
+   * @param order a legal order of the operations that returned before the refused one
    */
-  public List<Reason> inFull(List<Step> order) {
-    List<Reason> lines = new ArrayList<>(List.of(Reason.of("Cause: " + RULE + "." + start())));
+  public List<Reason> explainInFull(List<Step> order) {
+    List<Reason> lines =
+        new ArrayList<>(List.of(Reason.of("Cause: " + RULE + "." + describeOmitted())));
     for (Step step : order) {
       lines.add(
           Reason.of("%s %s; the state is then %s.")
               .formatted(
                   lines.size() == 1 ? "In one legal order," : "Next,",
                   OperationFormatter.neutralPhrase(step.operation()),
-                  OperationFormatter.cut(step.state())));
+                  OperationFormatter.truncate(step.state())));
     }
     lines.add(
         Reason.of(
@@ -67,12 +70,12 @@ public record OpaqueExplanation(
             OperationFormatter.neutralPhrase(refused),
             ".",
             objection.map(this::quoted).orElse("")));
-    if (before.unknown() > 0) {
+    if (omitted.unknown() > 0) {
       lines.add(
           Reason.of(
                   "Earlier operations of unknown outcome (%d) may have happened at any time, but"
                       + " cannot explain this.")
-              .formatted(before.unknown()));
+              .formatted(omitted.unknown()));
     }
     lines.add(
         Reason.of(
@@ -84,26 +87,29 @@ public record OpaqueExplanation(
 
   private String quoted(Objection it) {
     String opening =
-        possible.size() == 1 ? " The" : " In " + OperationFormatter.cut(it.state()) + ", the";
-    return "%s model says: \"%s\".".formatted(opening, OperationFormatter.cut(it.reason()));
+        possibleStates.size() == 1
+            ? " The"
+            : " In " + OperationFormatter.truncate(it.state()) + ", the";
+    return "%s model says: \"%s\".".formatted(opening, OperationFormatter.truncate(it.reason()));
   }
 
-  private String start() {
-    if (before.operations() == 0) {
+  private String describeOmitted() {
+    if (omitted.operations() == 0) {
       return "";
     }
     String earlier =
-        String.format(Locale.ROOT, " Earlier operations (%,d) are not listed", before.operations());
+        String.format(
+            Locale.ROOT, " Earlier operations (%,d) are not listed", omitted.operations());
     return earlier
-        + (before.states().isEmpty()
+        + (omitted.states().isEmpty()
             ? "."
-            : "; they leave the state " + either(before.states()) + ".");
+            : "; they leave the state " + either(omitted.states()) + ".");
   }
 
   private static String either(List<String> states) {
     Stream<String> others = states.size() > STATES_MAX ? Stream.of("others") : Stream.empty();
-    return OperationFormatter.either(
-        Stream.concat(states.stream().limit(STATES_MAX).map(OperationFormatter::cut), others)
+    return OperationFormatter.joinWithOr(
+        Stream.concat(states.stream().limit(STATES_MAX).map(OperationFormatter::truncate), others)
             .toList());
   }
 }

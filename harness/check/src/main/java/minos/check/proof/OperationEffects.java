@@ -36,7 +36,7 @@ record OperationEffects(Model<?> model) {
   }
 
   /** The value that an operation adds, whether or not it took effect. */
-  static @Nullable Object put(Operation operation) {
+  static @Nullable Object writtenValue(Operation operation) {
     Object argument = operation.invocation().value();
     return operation.f().equals("cas") && argument instanceof List<?> pair && pair.size() == 2
         ? pair.get(1)
@@ -44,13 +44,13 @@ record OperationEffects(Model<?> model) {
   }
 
   /** Whether the operation is a read that certainly found a value. */
-  boolean onlyFinds(Operation operation) {
+  boolean isPureRead(Operation operation) {
     return operation.isOk()
         && access(operation).filter(access -> access.finds() && !access.leaves()).isPresent();
   }
 
   /** The value that an operation found in an object of one value. */
-  @Nullable Object value(Operation operation) {
+  @Nullable Object readValue(Operation operation) {
     return access(operation).map(Access::found).orElse(null);
   }
 
@@ -60,15 +60,15 @@ record OperationEffects(Model<?> model) {
   }
 
   /** An element that a read found more often than it was added. */
-  static Optional<Object> repeated(Operation read, List<Operation> all) {
-    List<?> found = read.f().equals("read") ? read(read) : List.of();
+  static Optional<Object> duplicateElement(Operation read, List<Operation> all) {
+    List<?> found = read.f().equals("read") ? resultList(read) : List.of();
     return found.stream()
         .filter(Objects::nonNull)
         .filter(each -> Collections.frequency(found, each) > 1)
         .filter(each ->
             Collections.frequency(found, each)
                 > all.stream()
-                    .filter(put -> PUTS.contains(put.f()) && each.equals(put(put)))
+                    .filter(put -> PUTS.contains(put.f()) && each.equals(writtenValue(put)))
                     .count())
         .map(Object.class::cast)
         .findFirst();
@@ -76,11 +76,11 @@ record OperationEffects(Model<?> model) {
 
   /** Whether two reads found the same elements in any order. */
   static boolean haveSameElements(Operation one, Operation other) {
-    return new HashSet<>(read(one)).equals(new HashSet<>(read(other)));
+    return new HashSet<>(resultList(one)).equals(new HashSet<>(resultList(other)));
   }
 
   /** Whether the operation certainly found the value, alone or among others. */
-  boolean found(Operation operation, @Nullable Object value) {
+  boolean observed(Operation operation, @Nullable Object value) {
     if (!operation.isOk()) {
       return false;
     }
@@ -90,9 +90,9 @@ record OperationEffects(Model<?> model) {
     }
     Object result = operation.result();
     return switch (operation.f()) {
-      case "read" -> result instanceof List<?> many && many.contains(value);
+      case "read" -> result instanceof List<?> elements && elements.contains(value);
       case "add", "remove", "contains" ->
-          isAbout(operation, value) && wasThere(operation).orElse(false);
+          isAbout(operation, value) && wasPresent(operation).orElse(false);
       case "dequeue", "pop" -> value != null && value.equals(result);
       default -> false;
     };
@@ -104,8 +104,8 @@ record OperationEffects(Model<?> model) {
       return false;
     }
     return operation.f().equals("read")
-        ? operation.result() instanceof List<?> many && !many.contains(value)
-        : isAbout(operation, value) && !wasThere(operation).orElse(true);
+        ? operation.result() instanceof List<?> elements && !elements.contains(value)
+        : isAbout(operation, value) && !wasPresent(operation).orElse(true);
   }
 
   private boolean isAbout(Operation operation, @Nullable Object element) {
@@ -113,7 +113,7 @@ record OperationEffects(Model<?> model) {
   }
 
   /** Whether the set contained the operation's element; empty if the result does not show that. */
-  static Optional<Boolean> wasThere(Operation operation) {
+  static Optional<Boolean> wasPresent(Operation operation) {
     Object element = operation.invocation().value();
     return element == null || !operation.isOk()
         ? Optional.empty()
@@ -122,8 +122,8 @@ record OperationEffects(Model<?> model) {
   }
 
   /** Whether the operation removed or replaced the value. */
-  boolean takes(Operation operation, @Nullable Object value) {
-    return found(operation, value)
+  boolean removes(Operation operation, @Nullable Object value) {
+    return observed(operation, value)
         && access(operation)
             .map(access -> access.leaves() && !Objects.equals(access.left(), value))
             .orElse(!operation.f().equals("read"));
@@ -132,29 +132,29 @@ record OperationEffects(Model<?> model) {
   /** Whether the object certainly held another value just after the operation took effect. */
   boolean replaces(Operation operation, @Nullable Object value) {
     return operation.isOk()
-        && access(operation).map(access -> isAnother(access, value)).orElse(false);
+        && access(operation).map(access -> showsOtherValue(access, value)).orElse(false);
   }
 
-  private static boolean isAnother(Access access, @Nullable Object value) {
+  private static boolean showsOtherValue(Access access, @Nullable Object value) {
     return access.leaves()
         ? !Objects.equals(access.left(), value)
         : access.finds() && !Objects.equals(access.found(), value);
   }
 
   /** Whether the operation could have the same result on a new object. */
-  boolean isThereAtFirst(Operation finder) {
-    return isLegalAtFirst(model, finder);
+  boolean fitsInitialState(Operation reader) {
+    return isLegalInitially(model, reader);
   }
 
-  private static <S> boolean isLegalAtFirst(Model<S> model, Operation finder) {
-    return model.step(model.initial(), Call.forModel(model, finder)).isPresent();
+  private static <S> boolean isLegalInitially(Model<S> model, Operation reader) {
+    return model.step(model.initial(), Call.forModel(model, reader)).isPresent();
   }
 
   private Optional<Access> access(Operation operation) {
     return model.access(Call.forModel(model, operation));
   }
 
-  static List<?> read(Operation operation) {
+  static List<?> resultList(Operation operation) {
     return operation.result() instanceof List<?> found ? found : List.of();
   }
 }

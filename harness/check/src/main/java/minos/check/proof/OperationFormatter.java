@@ -16,9 +16,9 @@ public final class OperationFormatter {
   private static final int TEXT_MAX = 200;
 
   /** Strings that need no quotation marks. */
-  private static final Pattern PLAIN = Pattern.compile("[\\p{L}_][\\p{L}\\p{N}_./:@-]*");
+  private static final Pattern UNQUOTED_STRING = Pattern.compile("[\\p{L}_][\\p{L}\\p{N}_./:@-]*");
 
-  private static final Set<String> WORDS = Set.of("nil", "null", "true", "false");
+  private static final Set<String> RESERVED_WORDS = Set.of("nil", "null", "true", "false");
 
   private OperationFormatter() {}
 
@@ -26,12 +26,13 @@ public final class OperationFormatter {
   public static Reason phrase(Operation operation) {
     String failure = operation.isFailed() ? ", which failed" : "";
     return Reason.of("process %d %s%s%s")
-        .formatted(operation.process(), deed(operation), failure, where(operation, true));
+        .formatted(
+            operation.process(), describeAction(operation), failure, position(operation, true));
   }
 
   /**
-   * The same for an operation whose meaning only its model knows: {@code process 3 called
-   * release(2) and got true}.
+   * Formats an operation whose meaning only its model knows: {@code process 3 called release(2) and
+   * got true}.
    */
   public static Reason neutralPhrase(Operation operation) {
     Object argument = operation.invocation().value();
@@ -41,23 +42,23 @@ public final class OperationFormatter {
             operation.f(),
             argument == null ? "" : value(argument),
             operation.isOk() ? " and got " + value(operation.result()) : "",
-            where(operation, true));
+            position(operation, true));
   }
 
   /** Formats the process and position of an operation: {@code process 3, ops 1801-1807}. */
-  static Reason who(Operation operation) {
-    return Reason.of("process ", operation.process(), where(operation, false));
+  static Reason processAndPosition(Operation operation) {
+    return Reason.of("process ", operation.process(), position(operation, false));
   }
 
   /** Joins two operations by "then"; formats only one if both are the same. */
-  static Reason thenOther(Operation first, Operation second) {
+  static Reason joinWithThen(Operation first, Operation second) {
     return first.equals(second)
         ? phrase(first)
         : Reason.of(phrase(first), ", then ", phrase(second));
   }
 
   /** Joins values by "or": {@code 3, 5 or nil}. */
-  static String either(List<String> states) {
+  static String joinWithOr(List<String> states) {
     return joined(states.stream().map(Reason::of).toList(), " or ").toString();
   }
 
@@ -82,11 +83,11 @@ public final class OperationFormatter {
   }
 
   /** What an operation takes values from: a queue or a stack. */
-  static String container(Operation take) {
-    return take.f().equals("pop") ? "stack" : "queue";
+  static String container(Operation removal) {
+    return removal.f().equals("pop") ? "stack" : "queue";
   }
 
-  /** The evidence that an operation did not find the object empty, although it says so. */
+  /** Describes the evidence against an operation that claims to have found the object empty. */
   static Reason neverEmpty(Certificate.NeverEmpty it) {
     List<Operation> puts =
         it.inside().stream().filter(operation -> operation.invocation().value() != null).toList();
@@ -94,11 +95,11 @@ public final class OperationFormatter {
         .formatted(phrase(it.dequeue()), it.dequeue().f(), list(puts));
   }
 
-  private static String deed(Operation operation) {
+  private static String describeAction(Operation operation) {
     Object argument = operation.invocation().value();
     return switch (operation.f()) {
-      case "read" -> found("read ", operation);
-      case "get" -> found("got ", operation);
+      case "read" -> describeRead("read ", operation);
+      case "get" -> describeRead("got ", operation);
       case "write" -> "wrote " + value(argument);
       case "put" -> "put " + value(argument);
       case "delete" -> "deleted the value";
@@ -107,24 +108,26 @@ public final class OperationFormatter {
               ? "swapped %s for %s".formatted(value(pair.get(0)), value(pair.get(1)))
               : "swapped " + value(argument);
       case "enqueue" -> "enqueued " + value(argument);
-      case "dequeue" -> took("dequeued ", "found the queue empty", operation);
+      case "dequeue" -> describeRemoval("dequeued ", "found the queue empty", operation);
       case "push" -> "pushed " + value(argument);
-      case "pop" -> took("popped ", "found the stack empty", operation);
+      case "pop" -> describeRemoval("popped ", "found the stack empty", operation);
       case "append" -> "appended " + value(argument);
       case "add" ->
           "added "
               + value(argument)
-              + unless(operation, "which was there already")
-              + count(operation);
-      case "remove" -> "removed " + value(argument) + unless(operation, "which was not there");
+              + suffixIfFalse(operation, "which was there already")
+              + countSuffix(operation);
+      case "remove" ->
+          "removed " + value(argument) + suffixIfFalse(operation, "which was not there");
       case "contains" ->
           "looked for %s and %s"
-              .formatted(value(argument), saidNo(operation) ? "did not find it" : "found it");
+              .formatted(
+                  value(argument), returnedFalse(operation) ? "did not find it" : "found it");
       case "increment", "inc" ->
-          "added " + (argument == null ? "1" : value(argument)) + count(operation);
+          "added " + (argument == null ? "1" : value(argument)) + countSuffix(operation);
       case "decrement" ->
-          "subtracted " + (argument == null ? "1" : value(argument)) + count(operation);
-      case "acquire" -> "acquired the lock" + token(operation);
+          "subtracted " + (argument == null ? "1" : value(argument)) + countSuffix(operation);
+      case "acquire" -> "acquired the lock" + tokenSuffix(operation);
       case "release" ->
           "released the lock" + (argument instanceof Long token ? " with token " + token : "");
       default ->
@@ -135,7 +138,7 @@ public final class OperationFormatter {
     };
   }
 
-  private static String found(String verb, Operation operation) {
+  private static String describeRead(String verb, Operation operation) {
     if (!operation.isOk()) {
       return verb + "something";
     }
@@ -143,19 +146,19 @@ public final class OperationFormatter {
     return verb + (result == null ? "nothing" : value(result));
   }
 
-  private static String took(String verb, String nothing, Operation operation) {
+  private static String describeRemoval(String verb, String ifEmpty, Operation operation) {
     if (!operation.isOk()) {
       return verb + "something or nothing";
     }
     Object result = operation.result();
-    return result == null ? nothing : verb + value(result);
+    return result == null ? ifEmpty : verb + value(result);
   }
 
-  private static String unless(Operation operation, String otherwise) {
-    return saidNo(operation) ? ", " + otherwise : "";
+  private static String suffixIfFalse(Operation operation, String otherwise) {
+    return returnedFalse(operation) ? ", " + otherwise : "";
   }
 
-  private static boolean saidNo(Operation operation) {
+  private static boolean returnedFalse(Operation operation) {
     Object result = operation.result();
     return operation.isOk()
         && (Objects.equals(result, false)
@@ -164,7 +167,7 @@ public final class OperationFormatter {
                 && Objects.equals(pair.get(1), false)));
   }
 
-  private static String count(Operation addition) {
+  private static String countSuffix(Operation addition) {
     return addition.isOk()
             && addition.result() instanceof Long count
             && !count.equals(addition.invocation().value())
@@ -172,14 +175,14 @@ public final class OperationFormatter {
         : "";
   }
 
-  private static String token(Operation operation) {
+  private static String tokenSuffix(Operation operation) {
     return operation.isOk() && operation.result() instanceof Long token
         ? " with token " + token
         : "";
   }
 
   /** The verb for adding a value to the object, such as {@code written}. */
-  static String put(Certificate.Unfounded it) {
+  static String writeVerb(Certificate.Unfounded it) {
     return switch (it.puts().isEmpty() ? it.finder().f() : it.puts().getFirst().f()) {
       case "dequeue", "enqueue" -> "enqueued";
       case "pop", "push" -> "pushed";
@@ -190,8 +193,8 @@ public final class OperationFormatter {
     };
   }
 
-  static String which(Certificate.Unfounded it) {
-    return it.finder().result() instanceof List<?> many && many.contains(it.value())
+  static String whichClause(Certificate.Unfounded it) {
+    return it.finder().result() instanceof List<?> elements && elements.contains(it.value())
         ? "in which " + value(it.value())
         : "which";
   }
@@ -210,23 +213,25 @@ public final class OperationFormatter {
    * the number 1.
    */
   public static String value(@Nullable Object value) {
-    return cut(unambiguous(value, DEPTH_MAX));
+    return truncate(unambiguous(value, DEPTH_MAX));
   }
 
   private static String unambiguous(@Nullable Object value, int depth) {
     return switch (value) {
       case null -> "nil";
       case String text ->
-          PLAIN.matcher(text).matches() && !WORDS.contains(text) ? text : '"' + text + '"';
-      case List<?> many when depth == 0 -> "[...]";
-      case List<?> many -> {
-        String some =
-            many.stream()
+          UNQUOTED_STRING.matcher(text).matches() && !RESERVED_WORDS.contains(text)
+              ? text
+              : '"' + text + '"';
+      case List<?> elements when depth == 0 -> "[...]";
+      case List<?> elements -> {
+        String shown =
+            elements.stream()
                 .limit(ELEMENTS_MAX)
                 .map(element -> unambiguous(element, depth - 1))
                 .collect(Collectors.joining(", "));
-        int more = many.size() - ELEMENTS_MAX;
-        yield "[" + some + (more > 0 ? ", ... %d more]".formatted(more) : "]");
+        int more = elements.size() - ELEMENTS_MAX;
+        yield "[" + shown + (more > 0 ? ", ... %d more]".formatted(more) : "]");
       }
       default -> value.toString();
     };
@@ -245,18 +250,18 @@ public final class OperationFormatter {
     };
   }
 
-  /** Shortens a long text. */
-  static String cut(String text) {
+  /** Truncates a long string. */
+  static String truncate(String text) {
     return text.length() > TEXT_MAX
         ? text.substring(0, TEXT_MAX) + "... (%d characters)".formatted(text.length())
         : text;
   }
 
-  private static Reference where(Operation operation, boolean isApart) {
+  private static Reference position(Operation operation, boolean inParentheses) {
     String remark =
         operation.completion().isEmpty()
             ? Reference.Position.NEVER_COMPLETED
             : operation.isUnknown() ? "outcome unknown" : "";
-    return Reference.Position.of(operation, remark, isApart);
+    return Reference.Position.of(operation, remark, inParentheses);
   }
 }

@@ -12,20 +12,20 @@ import minos.history.Operation;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A sentence, or a part of one, whose references to a history are not yet put into words. Stored
- * verdicts name operations by their indices, and reports by their times.
+ * A sentence, or a part of one, whose references to a history are formatted later. Stored verdicts
+ * name operations by their indices, and reports by their times.
  */
 public final class Reason {
   private static final Pattern SPECIFIER = Pattern.compile("%[^a-zA-Z%]*[a-zA-Z%]");
 
-  /** Texts and references; no two texts follow each other. */
+  /** Strings and references; no two strings are adjacent. */
   private final List<Object> parts = new ArrayList<>();
 
   private Reason() {}
 
   /**
-   * Takes this text as a format, as {@link String#formatted} does, but keeps arguments that are
-   * reasons or references.
+   * Uses this reason as a format string, like {@link String#formatted}, but keeps reasons and
+   * references among the arguments unformatted.
    */
   public Reason formatted(@Nullable Object... arguments) {
     String format = toString();
@@ -44,7 +44,7 @@ public final class Reason {
     return reason;
   }
 
-  /** Concatenates texts, references and reasons. */
+  /** Concatenates strings, references and reasons. */
   public static Reason of(Object... parts) {
     Reason reason = new Reason();
     List.of(parts).forEach(reason::add);
@@ -78,8 +78,8 @@ public final class Reason {
     }
   }
 
-  /** A copy in which each text between references is changed. */
-  public Reason mapTexts(UnaryOperator<String> change) {
+  /** A copy with the function applied to each string between references. */
+  public Reason mapStrings(UnaryOperator<String> change) {
     return of(
         parts.stream()
             .map(part -> part instanceof String text ? change.apply(text) : part)
@@ -91,15 +91,18 @@ public final class Reason {
   }
 
   /**
-   * @param names puts each reference into words
+   * Renders the reason as a string.
+   *
+   * @param formatter formats each reference
    */
-  public String text(Function<Reference, String> names) {
+  public String text(Function<Reference, String> formatter) {
     return parts.stream()
-        .map(part -> part instanceof Reference place ? names.apply(place) : part.toString())
+        .map(part ->
+            part instanceof Reference reference ? formatter.apply(reference) : part.toString())
         .collect(Collectors.joining());
   }
 
-  /** The text with indices. */
+  /** Renders the reason with references as indices. */
   @Override
   public String toString() {
     return text(Reference::byIndex);

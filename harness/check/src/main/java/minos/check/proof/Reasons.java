@@ -6,8 +6,8 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /**
- * The sentences of a verdict or an explanation. To their users they are a list of texts with
- * indices; the list also keeps the {@link Reason} of each, which a copy of it does not.
+ * The sentences of a verdict or an explanation. Callers see a list of strings that name operations
+ * by index. The list also keeps the {@link Reason} behind each string; a copy loses them.
  */
 public final class Reasons extends AbstractList<String> {
   private final List<Reason> all;
@@ -24,23 +24,23 @@ public final class Reasons extends AbstractList<String> {
     return of(List.of(one));
   }
 
-  /** The reasons of some sentences; those of any other list refer to nothing. */
-  public static List<Reason> in(List<String> sentences) {
+  /** The reasons behind the sentences; for a plain list of strings, reasons without references. */
+  public static List<Reason> unwrap(List<String> sentences) {
     return sentences instanceof Reasons typed
         ? typed.all
         : sentences.stream().map(Reason::of).toList();
   }
 
   public static List<String> concat(List<String> first, List<String> second) {
-    return of(Stream.concat(in(first).stream(), in(second).stream()).toList());
+    return of(Stream.concat(unwrap(first).stream(), unwrap(second).stream()).toList());
   }
 
   public static List<String> map(List<String> sentences, UnaryOperator<Reason> change) {
-    return of(in(sentences).stream().map(change).toList());
+    return of(unwrap(sentences).stream().map(change).toList());
   }
 
   public static List<String> without(List<String> sentences, List<String> others) {
-    return of(in(sentences).stream().filter(it -> !others.contains(it.toString())).toList());
+    return of(unwrap(sentences).stream().filter(it -> !others.contains(it.toString())).toList());
   }
 
   @Override

@@ -6,25 +6,25 @@ import minos.history.Operation;
 
 /** A place in a history that a {@link Reason} refers to. */
 public sealed interface Reference {
-  /** The index of its event; that of the invocation for a whole operation. */
+  /** The index of the event; for a whole operation, the index of its invocation. */
   long index();
 
-  /** Its words with indices, which every history has. */
+  /** Formats the reference with indices, which every history has. */
   String byIndex();
 
   /**
-   * Where an operation is: {@code (ops 5-6)} after the words for what it did.
+   * The position of an operation, such as {@code (ops 5-6)}, which follows its description.
    *
    * @param remark such as {@code aborted}; may be empty
-   * @param isApart whether it stands in parentheses, rather than after a comma
+   * @param inParentheses whether the position appears in parentheses, rather than after a comma
    */
-  record Position(long index, OptionalLong completed, String remark, boolean isApart)
+  record Position(long index, OptionalLong completed, String remark, boolean inParentheses)
       implements Reference {
     public static final String NEVER_COMPLETED = "never completed";
 
-    public static Position of(Operation operation, String remark, boolean isApart) {
+    public static Position of(Operation operation, String remark, boolean inParentheses) {
       OptionalLong completed = operation.completion().stream().mapToLong(Op::index).findFirst();
-      return new Position(operation.invocation().index(), completed, remark, isApart);
+      return new Position(operation.invocation().index(), completed, remark, inParentheses);
     }
 
     @Override
@@ -34,23 +34,24 @@ public sealed interface Reference {
               + index
               + (completed.isPresent() ? "-" + completed.getAsLong() : "")
               + (remark.isEmpty() ? "" : ", " + remark);
-      return isApart ? " (" + words + ")" : ", " + words;
+      return inParentheses ? " (" + words + ")" : ", " + words;
     }
   }
 
   /**
    * When an event happened: {@code index 6}.
    *
-   * @param unit the word before its index, with a space; empty if an earlier one has it
+   * @param prefix the word before the index, with a space; empty if the sentence has already used
+   *     that word
    */
-  record Moment(long index, String unit) implements Reference {
+  record Moment(long index, String prefix) implements Reference {
     public static Moment at(long index) {
       return new Moment(index, "index ");
     }
 
     @Override
     public String byIndex() {
-      return unit + index;
+      return prefix + index;
     }
   }
 }

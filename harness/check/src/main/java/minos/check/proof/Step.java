@@ -3,8 +3,8 @@ package minos.check.proof;
 import minos.history.Operation;
 
 /**
- * An operation in an order that explains a history, and the state of the object after it.
+ * An operation in an order that explains a history.
  *
- * @param state of the object after it, in words
+ * @param state a description of the object's state after the operation
  */
 public record Step(Operation operation, String state) {}

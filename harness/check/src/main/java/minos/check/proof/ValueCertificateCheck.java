@@ -1,7 +1,7 @@
 package minos.check.proof;
 
 import static minos.check.proof.CertificateCheck.CONFIRMED;
-import static minos.check.proof.CertificateCheck.unless;
+import static minos.check.proof.CertificateCheck.objectUnless;
 import static minos.check.proof.RealTimeOrder.began;
 import static minos.check.proof.RealTimeOrder.ended;
 import static minos.check.proof.RealTimeOrder.precedes;
@@ -13,89 +13,98 @@ import minos.history.Operation;
 import org.jspecify.annotations.Nullable;
 
 /** Checks certificates about values that one operation writes and another one finds. */
-record ValueCertificateCheck(OperationEffects contents, List<Operation> history) {
+record ValueCertificateCheck(OperationEffects effects, List<Operation> history) {
 
-  Optional<String> check(Certificate.Unfounded it) {
-    if (!contents.found(it.finder(), it.value())) {
+  Optional<String> check(Certificate.Unfounded certificate) {
+    if (!effects.observed(certificate.finder(), certificate.value())) {
       return Optional.of("The operation did not find the value.");
     }
-    return unless(
-        !contents.isThereAtFirst(it.finder()) && sources(it.value(), it.finder()).isEmpty(),
+    return objectUnless(
+        !effects.fitsInitialState(certificate.finder())
+            && sources(certificate.value(), certificate.finder()).isEmpty(),
         "The value was the initial one, or may have been written in time.");
   }
 
-  Optional<String> check(Certificate.Overwritten it) {
-    if (!contents.found(it.finder(), it.value())) {
+  Optional<String> check(Certificate.Overwritten certificate) {
+    if (!effects.observed(certificate.finder(), certificate.value())) {
       return Optional.of("The operation did not find the value.");
     }
-    if (!contents.replaces(it.since(), it.value()) || !precedes(it.since(), it.finder())) {
+    if (!effects.replaces(certificate.since(), certificate.value())
+        || !precedes(certificate.since(), certificate.finder())) {
       return Optional.of(
           "The value may have been replaced only after the operation that found it had begun.");
     }
-    return sources(it.value(), it.finder()).stream()
-        .filter(source -> !precedes(source, it.since()))
+    return sources(certificate.value(), certificate.finder()).stream()
+        .filter(source -> !precedes(source, certificate.since()))
         .map(source -> "The value may have been written again after it was replaced.")
         .findFirst();
   }
 
-  Optional<String> check(Certificate.CameBack it) {
+  Optional<String> check(Certificate.CameBack certificate) {
     boolean hasOneSource =
-        sources(it.value(), it.finder()).size() + (contents.isThereAtFirst(it.finder()) ? 1 : 0)
+        sources(certificate.value(), certificate.finder()).size()
+                + (effects.fitsInitialState(certificate.finder()) ? 1 : 0)
             <= 1;
-    return unless(
-        contents.found(it.finder(), it.value())
-            && contents.found(it.seen(), it.value())
-            && contents.replaces(it.since(), it.value())
-            && (it.seen().equals(it.since()) || precedes(it.seen(), it.since()))
-            && precedes(it.since(), it.finder())
+    return objectUnless(
+        effects.observed(certificate.finder(), certificate.value())
+            && effects.observed(certificate.seen(), certificate.value())
+            && effects.replaces(certificate.since(), certificate.value())
+            && (certificate.seen().equals(certificate.since())
+                || precedes(certificate.seen(), certificate.since()))
+            && precedes(certificate.since(), certificate.finder())
             && hasOneSource,
         "The value may have been written again.");
   }
 
-  Optional<String> check(Certificate.Disagreement it) {
-    return unless(
-        contents.onlyFinds(it.one())
-            && contents.onlyFinds(it.other())
-            && !Objects.equals(contents.value(it.one()), contents.value(it.other()))
-            && allPrecede(contents.value(it.one()), it.one(), it.other())
-            && allPrecede(contents.value(it.other()), it.other(), it.one()),
+  Optional<String> check(Certificate.Disagreement certificate) {
+    return objectUnless(
+        effects.isPureRead(certificate.one())
+            && effects.isPureRead(certificate.other())
+            && !Objects.equals(
+                effects.readValue(certificate.one()), effects.readValue(certificate.other()))
+            && allPrecede(
+                effects.readValue(certificate.one()), certificate.one(), certificate.other())
+            && allPrecede(
+                effects.readValue(certificate.other()), certificate.other(), certificate.one()),
         "One of the values may have been written between the reads.");
   }
 
-  /**
-   * Whether every operation that may have written the value found by {@code finder} ended before
-   * {@code other} began.
-   */
-  private boolean allPrecede(@Nullable Object value, Operation finder, Operation other) {
-    return sources(value, finder).stream().allMatch(source -> precedes(source, other));
+  /** Whether every possible source of the reader's value ended before {@code other} began. */
+  private boolean allPrecede(@Nullable Object value, Operation reader, Operation other) {
+    return sources(value, reader).stream().allMatch(source -> precedes(source, other));
   }
 
-  Optional<String> check(Certificate.TakenTwice it) {
+  Optional<String> check(Certificate.TakenTwice certificate) {
     List<Operation> receivers =
-        it.receivers().stream().distinct().filter(op -> contents.takes(op, it.value())).toList();
+        certificate.receivers().stream()
+            .distinct()
+            .filter(op -> effects.removes(op, certificate.value()))
+            .toList();
     long end = receivers.stream().mapToLong(RealTimeOrder::ended).max().orElse(0);
     List<Operation> puts =
         history.stream()
-            .filter(operation -> contents.mayPut(operation, it.value()))
+            .filter(operation -> effects.mayPut(operation, certificate.value()))
             .filter(operation -> began(operation) < end)
             .toList();
-    int there = puts.size() + (it.receivers().stream().anyMatch(contents::isThereAtFirst) ? 1 : 0);
+    int timesAdded =
+        puts.size()
+            + (certificate.receivers().stream().anyMatch(effects::fitsInitialState) ? 1 : 0);
     boolean wasPutBefore =
         puts.stream().allMatch(put -> receivers.stream().allMatch(taker -> precedes(put, taker)));
-    return receivers.size() > there
-            || (receivers.size() > 1 && wasPutBefore && contents.isOneValue())
+    return receivers.size() > timesAdded
+            || (receivers.size() > 1 && wasPutBefore && effects.isOneValue())
         ? CONFIRMED
         : Optional.of(
             "The value was taken %d times, and had been added %d times."
-                .formatted(receivers.size(), there));
+                .formatted(receivers.size(), timesAdded));
   }
 
-  /** All other operations that may have put the value there before the finder ended. */
-  private List<Operation> sources(@Nullable Object value, Operation finder) {
+  /** All other operations that may have written the value before the reader ended. */
+  private List<Operation> sources(@Nullable Object value, Operation reader) {
     return history.stream()
-        .filter(operation -> !operation.equals(finder))
-        .filter(operation -> began(operation) < ended(finder))
-        .filter(operation -> contents.mayPut(operation, value))
+        .filter(operation -> !operation.equals(reader))
+        .filter(operation -> began(operation) < ended(reader))
+        .filter(operation -> effects.mayPut(operation, value))
         .toList();
   }
 }

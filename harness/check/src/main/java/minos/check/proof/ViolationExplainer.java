@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Explains a violation in one sentence or step by step. */
 public final class ViolationExplainer {
-  private static final int TRIED_MAX = 12;
+  private static final int OPERATIONS_MAX = 12;
   private static final int CONFIGURATIONS_MAX = 20_000;
 
   private ViolationExplainer() {}
@@ -32,13 +32,13 @@ public final class ViolationExplainer {
    * @param refused the operation that no order explains
    * @param history all operations on the object
    */
-  public static List<Reason> inFull(
+  public static List<Reason> explainInFull(
       Model<?> model, Certificate certificate, Operation refused, List<Operation> history) {
     List<Reason> lines = new ArrayList<>();
     lines.add(Reason.of("Cause: " + certificate.rule() + "."));
     lines.addAll(CertificateExplainer.of(certificate));
-    lines.addAll(tried(model, certificate, refused));
-    unknown(refused, history).ifPresent(lines::add);
+    lines.addAll(describeTriedOrders(model, certificate, refused));
+    describeUnknownOutcomes(refused, history).ifPresent(lines::add);
     lines.add(
         Reason.of(
             new CertificateCheck(model, history)
@@ -49,25 +49,27 @@ public final class ViolationExplainer {
   }
 
   /** The certificate with the most exact name for what happened, according to the whole history. */
-  public static Certificate named(Certificate certificate, Supplier<List<Operation>> history) {
+  public static Certificate refine(Certificate certificate, Supplier<List<Operation>> history) {
     return certificate instanceof Certificate.Overwritten overwritten
-        ? overwritten.orLost(history.get())
+        ? overwritten.markedIfLost(history.get())
         : certificate;
   }
 
   /**
-   * Finds the longest legal beginning of an order of the operations that contradict each other.
+   * Finds the longest legal prefix of any order of the operations that contradict each other.
    *
    * @return empty if there are too many operations to try
    */
-  public static List<Step> furthest(Model<?> model, Certificate certificate, Operation refused) {
+  public static List<Step> longestLegalPrefix(
+      Model<?> model, Certificate certificate, Operation refused) {
     return tryAll(model, certificate, refused)
-        .flatMap(outcome -> outcome.longest().stream().findFirst())
+        .flatMap(outcome -> outcome.longestPrefixes().stream().findFirst())
         .orElse(List.of());
   }
 
-  private static List<Reason> tried(Model<?> model, Certificate certificate, Operation refused) {
-    List<Operation> some = mayHaveHappened(certificate);
+  private static List<Reason> describeTriedOrders(
+      Model<?> model, Certificate certificate, Operation refused) {
+    List<Operation> operations = mayHaveHappened(certificate);
     Optional<ExhaustiveOrderSearch.Outcome> tried = tryAll(model, certificate, refused);
     if (tried.isEmpty()) {
       return List.of();
@@ -79,10 +81,12 @@ public final class ViolationExplainer {
                 "No legal order of these %d operations agrees with real time (%d configuration%s"
                     + " tried).")
             .formatted(
-                some.size(), outcome.configurations(), outcome.configurations() == 1 ? "" : "s"));
-    for (List<Step> prefix : outcome.longest()) {
+                operations.size(),
+                outcome.configurations(),
+                outcome.configurations() == 1 ? "" : "s"));
+    for (List<Step> prefix : outcome.longestPrefixes()) {
       if (!prefix.isEmpty()) {
-        lines.add(longest(prefix, some, lines.size() == 1));
+        lines.add(describePrefix(prefix, operations, lines.size() == 1));
       }
     }
     return lines;
@@ -93,12 +97,13 @@ public final class ViolationExplainer {
    */
   private static Optional<ExhaustiveOrderSearch.Outcome> tryAll(
       Model<?> model, Certificate certificate, Operation refused) {
-    List<Operation> some = mayHaveHappened(certificate);
-    if (some.size() < 2 || some.size() > TRIED_MAX) {
+    List<Operation> operations = mayHaveHappened(certificate);
+    if (operations.size() < 2 || operations.size() > OPERATIONS_MAX) {
       return Optional.empty();
     }
     ExhaustiveOrderSearch.Outcome outcome =
-        ExhaustiveOrderSearch.of(model, some, RealTimeOrder.ended(refused), CONFIGURATIONS_MAX);
+        ExhaustiveOrderSearch.of(
+            model, operations, RealTimeOrder.ended(refused), CONFIGURATIONS_MAX);
     return outcome.explained().orElse(true) ? Optional.empty() : Optional.of(outcome);
   }
 
@@ -109,27 +114,29 @@ public final class ViolationExplainer {
         .toList();
   }
 
-  private static Reason longest(List<Step> prefix, List<Operation> some, boolean first) {
+  private static Reason describePrefix(
+      List<Step> prefix, List<Operation> operations, boolean first) {
     List<Operation> placed = prefix.stream().map(Step::operation).toList();
-    List<Operation> left =
-        some.stream().filter(one -> one.isOk() && !placed.contains(one)).toList();
+    List<Operation> unplaced =
+        operations.stream().filter(one -> one.isOk() && !placed.contains(one)).toList();
     List<Reason> steps =
         prefix.stream()
             .map(step ->
                 Reason.of(
                     OperationFormatter.phrase(step.operation()),
                     " -> ",
-                    OperationFormatter.cut(step.state())))
+                    OperationFormatter.truncate(step.state())))
             .toList();
     Reason then =
-        left.size() == 1
-            ? Reason.of("this is not possible: ", OperationFormatter.phrase(left.getFirst()))
+        unplaced.size() == 1
+            ? Reason.of("this is not possible: ", OperationFormatter.phrase(unplaced.getFirst()))
             : Reason.of("no other operation is possible");
     return Reason.of("%s: %s. Then %s.")
         .formatted(first ? "A longest legal order" : "Another one", Reason.join("; ", steps), then);
   }
 
-  private static Optional<Reason> unknown(Operation refused, List<Operation> history) {
+  private static Optional<Reason> describeUnknownOutcomes(
+      Operation refused, List<Operation> history) {
     List<Operation> unknown =
         history.stream()
             .filter(Operation::isUnknown)

@@ -25,28 +25,28 @@ public record WitnessCheck(Model<?> model, Columns columns) {
     int lastBegun = -1;
     for (int op : witness.order()) {
       if (placed.get(op) || columns.isFailed(op) || columns.key(op) != witness.object()) {
-        return Optional.of(said(op) + " cannot be in an order of this object's operations.");
+        return Optional.of(describe(op) + " cannot be in an order of this object's operations.");
       }
       placed.set(op);
       lastBegun = Math.max(lastBegun, columns.invoked(op));
       if (columns.isOk(op) && columns.completed(op) < lastBegun) {
         return Optional.of(
-            said(op) + " had returned before an earlier operation in the order began.");
+            describe(op) + " had returned before an earlier operation in the order began.");
       }
       Optional<S> next = model.step(state, Call.forModel(model, columns.operation(op)));
       if (next.isEmpty()) {
         return Optional.of(
-            said(op) + " cannot return its result in state " + model.describe(state) + ".");
+            describe(op) + " cannot return its result in state " + model.describe(state) + ".");
       }
       state = next.get();
     }
     return IntStream.range(0, columns.size())
         .filter(op -> columns.key(op) == witness.object() && columns.isOk(op) && !placed.get(op))
-        .mapToObj(op -> said(op) + " happened, but is missing in the order.")
+        .mapToObj(op -> describe(op) + " happened, but is missing in the order.")
         .findFirst();
   }
 
-  private String said(int op) {
+  private String describe(int op) {
     Operation operation = columns.operation(op);
     return "The %s at index %d".formatted(operation.f(), operation.invocation().index());
   }

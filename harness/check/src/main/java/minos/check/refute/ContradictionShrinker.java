@@ -15,40 +15,43 @@ import minos.check.search.SearchResult;
  * Finds a few calls that contradict each other, in a larger set of calls without a legal order.
  *
  * <p>Leaving out a call must not create a new contradiction: a read of 2 is impossible without the
- * write of 2, even if both happened. So, for objects of one value, a call that finds a value is
- * kept only together with every call that may have left it: all that began before it ended, except
- * those whose value was certainly replaced before it began, as another kept call shows. Then an
- * order that explains all calls also explains the kept ones, so a contradiction among these is one
- * in the history. For other objects only reads are left out.
+ * write of 2, even if both happened. So, for objects of one value, a reader is kept only together
+ * with every possible writer of its value. These are the writers that began before the reader
+ * ended, unless another kept call shows that their value was replaced before the reader began. Then
+ * an order that explains all calls also explains the kept calls, so a contradiction among these is
+ * a contradiction in the history. For other objects only reads are left out.
  *
- * <p>First halves are left out, then quarters, and so on (Zeller's delta debugging).
+ * <p>Halves are left out first, then quarters, and so on (Zeller's delta debugging).
  */
 public final class ContradictionShrinker {
   private final Calls calls;
-  private final StateTransitions steps;
+  private final StateTransitions transitions;
   private final int refused;
   private final SearchBudget budget;
-  private final int[][] leavers;
+  private final int[][] writersByValue;
   private BitSet core;
 
   private ContradictionShrinker(
-      Calls calls, StateTransitions steps, int refused, SearchBudget budget) {
+      Calls calls, StateTransitions transitions, int refused, SearchBudget budget) {
     this.calls = calls;
-    this.steps = steps;
+    this.transitions = transitions;
     this.refused = refused;
     this.budget = budget;
-    this.leavers =
-        steps instanceof RegisterTransitions values ? values.leavers(calls).split() : new int[0][];
+    this.writersByValue =
+        transitions instanceof RegisterTransitions register
+            ? register.writersByValue(calls).split()
+            : new int[0][];
     this.core = new BitSet();
     core.set(0, calls.size());
   }
 
   /**
-   * The remaining calls, among them the one that no order explains. If time runs out, there are
-   * more of them than necessary.
+   * Returns the calls that remain after shrinking, including the refused call. If time runs out,
+   * the result is not minimal.
    */
-  public static BitSet core(Calls calls, StateTransitions steps, int refused, SearchBudget budget) {
-    return new ContradictionShrinker(calls, steps, refused, budget).shrink();
+  public static BitSet core(
+      Calls calls, StateTransitions transitions, int refused, SearchBudget budget) {
+    return new ContradictionShrinker(calls, transitions, refused, budget).shrink();
   }
 
   private BitSet shrink() {
@@ -56,18 +59,18 @@ public final class ContradictionShrinker {
         IntStream.range(0, calls.size())
             .filter(call -> calls.invoked()[call] > calls.returned()[refused])
             .toArray();
-    if (steps instanceof RegisterTransitions) {
+    if (transitions instanceof RegisterTransitions) {
       tryWithout(later);
     } else {
-      // Whatever they do, it was too late when the refused one returned.
+      // These calls began after the refused call had returned, so they cannot explain it.
       IntStream.of(later).forEach(core::clear);
     }
     tryOverwritten();
     for (int chunk = Math.max(1, core.cardinality() / 2); chunk > 1; chunk /= 2) {
-      pass(chunk);
+      removeChunks(chunk);
     }
-    while (pass(1)) {
-      // each call that goes may let another one go
+    while (removeChunks(1)) {
+      // Removing one call may make another removable.
     }
     return core;
   }
@@ -77,24 +80,25 @@ public final class ContradictionShrinker {
    * write before the read.
    */
   private void tryOverwritten() {
-    if (!(steps instanceof RegisterTransitions values)) {
+    if (!(transitions instanceof RegisterTransitions register)) {
       return;
     }
-    int value = values.found(calls.kind()[refused]);
+    int value = register.expected(calls.kind()[refused]);
     BitSet kept = new BitSet();
     core.stream()
-        .filter(call -> values.left(calls.kind()[call]) != RegisterTransitions.ANY)
-        .filter(call -> values.left(calls.kind()[call]) != value && calls.precedes(call, refused))
+        .filter(call -> register.written(calls.kind()[call]) != RegisterTransitions.ANY)
+        .filter(
+            call -> register.written(calls.kind()[call]) != value && calls.precedes(call, refused))
         .boxed()
         .max(Comparator.comparingInt(call -> calls.returned()[call]))
         .ifPresent(kept::set);
     if (value != RegisterTransitions.ANY) {
-      IntStream.of(leavers[value]).forEach(kept::set);
+      IntStream.of(writersByValue[value]).forEach(kept::set);
     }
     tryWithout(core.stream().filter(call -> !kept.get(call)).toArray());
   }
 
-  private boolean pass(int chunk) {
+  private boolean removeChunks(int chunk) {
     int[] members = core.stream().toArray();
     boolean shrunk = false;
     for (int from = 0; from < members.length && !budget.timeIsUp(); from += chunk) {
@@ -104,16 +108,17 @@ public final class ContradictionShrinker {
     return shrunk;
   }
 
-  private boolean tryWithout(int[] some) {
+  private boolean tryWithout(int[] removed) {
     BitSet candidate = (BitSet) core.clone();
-    for (int call : some) {
+    for (int call : removed) {
       if (call != refused
-          && (steps instanceof RegisterTransitions || steps.onlyReads(calls.kind()[call]))) {
+          && (transitions instanceof RegisterTransitions
+              || transitions.onlyReads(calls.kind()[call]))) {
         candidate.clear(call);
       }
     }
-    if (steps instanceof RegisterTransitions values) {
-      dropUnfounded(candidate, values);
+    if (transitions instanceof RegisterTransitions register) {
+      dropOrphanedReads(candidate, register);
     }
     if (candidate.equals(core) || !candidate.get(refused) || !isRefused(candidate)) {
       return false;
@@ -123,20 +128,21 @@ public final class ContradictionShrinker {
   }
 
   private boolean isRefused(BitSet candidate) {
-    int anchor = candidate.get(0, refused).cardinality();
-    Calls some = calls.only(candidate).upToReturnOf(anchor);
-    return LinearizationSearch.search(some, steps, budget) instanceof SearchResult.Refused;
+    int refusedIndex = candidate.get(0, refused).cardinality();
+    Calls keptCalls = calls.only(candidate).upToReturnOf(refusedIndex);
+    return LinearizationSearch.search(keptCalls, transitions, budget)
+        instanceof SearchResult.Refused;
   }
 
   /** Repeatedly drops calls that may have read their value from a call that is left out. */
-  private void dropUnfounded(BitSet candidate, RegisterTransitions values) {
+  private void dropOrphanedReads(BitSet candidate, RegisterTransitions register) {
     for (boolean dropped = true; dropped; ) {
       dropped = false;
-      ValueReplacementFinder replaced = new ValueReplacementFinder(calls, values, candidate);
+      ValueReplacementFinder replaced = new ValueReplacementFinder(calls, register, candidate);
       for (int call = candidate.nextSetBit(0); call >= 0; call = candidate.nextSetBit(call + 1)) {
-        int found = values.found(calls.kind()[call]);
+        int found = register.expected(calls.kind()[call]);
         if (found != RegisterTransitions.ANY
-            && !isFounded(call, found, candidate, replaced, values)) {
+            && !areWritersKept(call, found, candidate, replaced, register)) {
           candidate.clear(call);
           dropped = true;
         }
@@ -148,20 +154,20 @@ public final class ContradictionShrinker {
    * Whether the value that a call found can only come from kept calls, from the initial state or
    * from nowhere.
    */
-  private boolean isFounded(
-      int finder,
+  private boolean areWritersKept(
+      int reader,
       int found,
       BitSet candidate,
       ValueReplacementFinder replaced,
-      RegisterTransitions values) {
-    boolean originInside = found == values.initial();
+      RegisterTransitions register) {
+    boolean originInside = found == register.initial();
     boolean originAnywhere = false;
-    for (int leaver : leavers[found]) {
-      if (leaver != finder && calls.invoked()[leaver] < calls.returned()[finder]) {
+    for (int writer : writersByValue[found]) {
+      if (writer != reader && calls.invoked()[writer] < calls.returned()[reader]) {
         originAnywhere = true;
-        if (candidate.get(leaver)) {
+        if (candidate.get(writer)) {
           originInside = true;
-        } else if (replaced.since(leaver) >= calls.invoked()[finder]) {
+        } else if (replaced.replacedAt(writer) >= calls.invoked()[reader]) {
           return false;
         }
       }

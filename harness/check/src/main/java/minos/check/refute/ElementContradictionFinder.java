@@ -15,26 +15,27 @@ final class ElementContradictionFinder {
   private static final Set<String> PUTS = Set.of("add", "push", "enqueue");
 
   private final Calls calls;
-  private final int last;
+  private final int refusedCall;
   private final Operation refused;
   private final boolean isSet;
 
   ElementContradictionFinder(RefutationFinder refutation) {
     calls = refutation.calls();
-    last = refutation.refused().call();
-    refused = calls.operation(last);
+    refusedCall = refutation.refused().call();
+    refused = calls.operation(refusedCall);
     isSet = refutation.model() instanceof Elements;
   }
 
   /** Returns a certificate for the contradiction; empty if it is not one of the common ones. */
-  Optional<Certificate> rule() {
+  Optional<Certificate> findCertificate() {
     return unfounded().or(this::takenTwice).or(this::lost);
   }
 
   private Optional<Certificate> unfounded() {
-    for (Object element : found()) {
-      int[] puts = puts(element).filter(put -> put != last).toArray();
-      if (IntStream.of(puts).allMatch(put -> calls.invoked()[put] > calls.returned()[last])) {
+    for (Object element : observedElements()) {
+      int[] puts = puts(element).filter(put -> put != refusedCall).toArray();
+      if (IntStream.of(puts)
+          .allMatch(put -> calls.invoked()[put] > calls.returned()[refusedCall])) {
         return Optional.of(new Certificate.Unfounded(refused, element, List.of()));
       }
     }
@@ -48,14 +49,15 @@ final class ElementContradictionFinder {
     }
     List<Operation> receivers = new ArrayList<>();
     IntStream.range(0, calls.size())
-        .filter(call -> call != last && calls.returned()[call] < calls.returned()[last])
+        .filter(
+            call -> call != refusedCall && calls.returned()[call] < calls.returned()[refusedCall])
         .mapToObj(calls::operation)
         .filter(operation -> !PUTS.contains(operation.f()) && element.equals(operation.result()))
         .forEach(receivers::add);
     receivers.add(refused);
     List<Operation> puts =
         puts(element)
-            .filter(put -> calls.invoked()[put] < calls.returned()[last])
+            .filter(put -> calls.invoked()[put] < calls.returned()[refusedCall])
             .mapToObj(calls::operation)
             .toList();
     return receivers.size() > puts.size()
@@ -70,7 +72,7 @@ final class ElementContradictionFinder {
   private Optional<Certificate> lost() {
     return isSet
         ? IntStream.range(0, calls.size())
-            .filter(add -> calls.precedes(add, last))
+            .filter(add -> calls.precedes(add, refusedCall))
             .filter(add -> calls.operation(add).f().equals("add"))
             .filter(add -> lacks(argument(add)) && !mayBeRemovedAfter(add))
             .mapToObj(add -> (Certificate) new Certificate.Lost(calls.operation(add), refused))
@@ -80,18 +82,19 @@ final class ElementContradictionFinder {
 
   private boolean mayBeRemovedAfter(int add) {
     return IntStream.range(0, calls.size())
-        .filter(call -> call != last && calls.invoked()[call] < calls.returned()[last])
+        .filter(
+            call -> call != refusedCall && calls.invoked()[call] < calls.returned()[refusedCall])
         .filter(call -> !calls.precedes(call, add) && calls.operation(call).f().equals("remove"))
         .anyMatch(call -> argument(add).equals(argument(call)));
   }
 
   /** The elements that the refused operation found. */
-  private List<?> found() {
+  private List<?> observedElements() {
     Object result = refused.result();
     if (isSet) {
       return refused.f().equals("read")
           ? (result instanceof List<?> many ? many : List.of())
-          : wasThere().orElse(false) ? List.of(argument(last)) : List.of();
+          : wasPresent().orElse(false) ? List.of(argument(refusedCall)) : List.of();
     }
     return result == null || PUTS.contains(refused.f()) ? List.of() : List.of(result);
   }
@@ -99,11 +102,11 @@ final class ElementContradictionFinder {
   private boolean lacks(Object element) {
     return refused.f().equals("read")
         ? refused.result() instanceof List<?> many && !many.contains(element)
-        : argument(last).equals(element) && !wasThere().orElse(true);
+        : argument(refusedCall).equals(element) && !wasPresent().orElse(true);
   }
 
-  private Optional<Boolean> wasThere() {
-    return Elements.truth(refused.f(), argument(last), refused.result())
+  private Optional<Boolean> wasPresent() {
+    return Elements.truth(refused.f(), argument(refusedCall), refused.result())
         .map(truth -> refused.f().equals("add") != truth);
   }
 

@@ -10,68 +10,74 @@ import minos.history.Operation;
 /**
  * Looks for common contradictions in a lock with fencing tokens.
  *
- * @param last the refused call
+ * @param refusedCall the refused call
  */
-record LockContradictionFinder(Calls calls, int last) {
+record LockContradictionFinder(Calls calls, int refusedCall) {
 
   /** Returns a certificate for the contradiction; empty if it is not one of the common ones. */
-  Optional<Certificate> rule() {
+  Optional<Certificate> findCertificate() {
     return heldTwice().or(this::tokenFell);
   }
 
   private Optional<Certificate> heldTwice() {
-    int released =
-        all("release")
-            .filter(release -> calls.invoked()[release] < calls.returned()[last])
+    int lastReleaseReturn =
+        callsNamed("release")
+            .filter(release -> calls.invoked()[release] < calls.returned()[refusedCall])
             .map(release -> calls.returned()[release])
             .max()
             .orElse(-1);
-    if (!calls.f(last).equals("acquire") || released > calls.invoked()[last]) {
+    if (!calls.f(refusedCall).equals("acquire")
+        || lastReleaseReturn > calls.invoked()[refusedCall]) {
       return Optional.empty();
     }
-    return all("acquire")
-        .filter(other -> other != last && calls.returned()[other] < calls.returned()[last])
-        .filter(other -> calls.invoked()[other] > released)
+    return callsNamed("acquire")
+        .filter(other ->
+            other != refusedCall && calls.returned()[other] < calls.returned()[refusedCall])
+        .filter(other -> calls.invoked()[other] > lastReleaseReturn)
         .boxed()
         .max(Comparator.comparingInt(other -> calls.returned()[other]))
-        .map(other -> new Certificate.HeldTwice(calls.operation(other), calls.operation(last)));
+        .map(other ->
+            new Certificate.HeldTwice(calls.operation(other), calls.operation(refusedCall)));
   }
 
   private Optional<Certificate> tokenFell() {
-    Optional<Long> own = token(last);
-    if (own.isEmpty()) {
+    Optional<Long> refusedToken = token(refusedCall);
+    if (refusedToken.isEmpty()) {
       return Optional.empty();
     }
-    boolean mustGrow = calls.f(last).equals("acquire");
+    boolean mustGrow = calls.f(refusedCall).equals("acquire");
     return IntStream.range(0, calls.size())
-        .filter(
-            call -> call != last && !calls.isCrashed(call) && isTooGreat(call, own.get(), mustGrow))
+        .filter(call ->
+            call != refusedCall
+                && !calls.isCrashed(call)
+                && isTooGreat(call, refusedToken.get(), mustGrow))
         .boxed()
         .max(Comparator.comparingInt(call -> calls.returned()[call]))
-        .map(call -> new Certificate.TokenFell(calls.operation(call), calls.operation(last)));
+        .map(
+            call -> new Certificate.TokenFell(calls.operation(call), calls.operation(refusedCall)));
   }
 
-  private boolean isTooGreat(int call, long own, boolean mustGrow) {
+  private boolean isTooGreat(int call, long refusedToken, boolean mustGrow) {
     Optional<Long> token = token(call);
     if (token.isEmpty()) {
       return false;
     }
-    return calls.precedes(call, last)
-        ? token.get() > own || (mustGrow && token.get() == own)
-        : token.get() == own
+    return calls.precedes(call, refusedCall)
+        ? token.get() > refusedToken || (mustGrow && token.get() == refusedToken)
+        : token.get() == refusedToken
             && mustGrow
             && calls.f(call).equals("acquire")
-            && calls.returned()[call] < calls.returned()[last];
+            && calls.returned()[call] < calls.returned()[refusedCall];
   }
 
-  private IntStream all(String f) {
+  private IntStream callsNamed(String f) {
     return IntStream.range(0, calls.size()).filter(call -> calls.f(call).equals(f));
   }
 
   private Optional<Long> token(int call) {
     Operation operation = calls.operation(call);
-    Object said =
+    Object value =
         operation.f().equals("release") ? operation.invocation().value() : operation.result();
-    return said instanceof Long token ? Optional.of(token) : Optional.empty();
+    return value instanceof Long token ? Optional.of(token) : Optional.empty();
   }
 }

@@ -19,17 +19,19 @@ import minos.check.search.SearchResult;
 import minos.history.Operation;
 
 /**
- * Explains a violation of a user's model. No change can be left out there, since any later result
- * may depend on it. So the contradiction is the last few calls, and the states that all earlier
- * ones can lead to stand in for those.
+ * Explains a violation of a user's model. With such a model no state change can be left out, since
+ * any later result may depend on it. So the contradiction consists of the last few calls, and the
+ * earlier calls are summarized by the states that they can lead to.
  */
 public final class OpaqueRefutation {
-  /** Leaves room among 20 for earlier calls of unknown outcome that take effect in the window. */
-  private static final int WINDOW = 16;
+  /**
+   * Below 20, to leave room for earlier calls of unknown outcome that take effect in the window.
+   */
+  private static final int WINDOW_CALLS = 16;
 
   private final CallsByObject.SearchInput input;
   private final Calls calls;
-  private final StateTransitions steps;
+  private final StateTransitions transitions;
   private final SearchResult.Refused refused;
   private final SearchBudget budget;
 
@@ -40,7 +42,7 @@ public final class OpaqueRefutation {
       CallsByObject.SearchInput input, SearchResult.Refused refused, SearchBudget budget) {
     this.input = input;
     this.calls = input.calls();
-    this.steps = input.steps();
+    this.transitions = input.transitions();
     this.refused = refused;
     this.budget = budget;
     this.end = calls.returned()[refused.call()];
@@ -49,66 +51,67 @@ public final class OpaqueRefutation {
   public Counterexample explain() {
     int first = windowStart();
     Optional<Cut> cut =
-        LinearizationSearch.narrowest(
-            calls, steps, budget, first, Math.max(first, calls.invoked()[refused.call()]));
+        LinearizationSearch.narrowestCut(
+            calls, transitions, budget, first, Math.max(first, calls.invoked()[refused.call()]));
     int from = cut.map(Cut::position).orElse(first);
     List<ResumeState> starts = cut.map(Cut::starts).orElse(List.of());
     BitSet window =
-        where(call ->
+        callsWhere(call ->
             calls.returned()[call] >= from
                 && (starts.isEmpty() || starts.stream().anyMatch(it -> !it.used().get(call))));
     window.set(refused.call());
     Optional<WindowOrders> orders = cut.flatMap(any -> refute(window, window, starts));
     BitSet core = orders.isPresent() ? withoutReads(window, starts) : window;
     BitSet listed =
-        where(call -> core.get(call) && (!calls.isCrashed(call) || calls.invoked()[call] >= from));
-    List<WindowOrders.Taken> longest = orders.map(WindowOrders::longest).orElse(List.of());
-    longest.stream().map(WindowOrders.Taken::call).filter(core::get).forEach(listed::set);
-    OpaqueExplanation.Before before =
-        new OpaqueExplanation.Before(
-            where(call -> calls.invoked()[call] < from && !window.get(call)).cardinality(),
-            starts.stream().map(ResumeState::state).distinct().map(steps::describe).toList(),
+        callsWhere(
+            call -> core.get(call) && (!calls.isCrashed(call) || calls.invoked()[call] >= from));
+    List<WindowOrders.OrderedCall> longest = orders.map(WindowOrders::longest).orElse(List.of());
+    longest.stream().map(WindowOrders.OrderedCall::call).filter(core::get).forEach(listed::set);
+    OpaqueExplanation.OmittedPrefix before =
+        new OpaqueExplanation.OmittedPrefix(
+            callsWhere(call -> calls.invoked()[call] < from && !window.get(call)).cardinality(),
+            starts.stream().map(ResumeState::state).distinct().map(transitions::describe).toList(),
             core.cardinality() - listed.cardinality());
-    Operation wrong = calls.operation(refused.call());
-    OpaqueExplanation text =
+    Operation refusedOperation = calls.operation(refused.call());
+    OpaqueExplanation explanation =
         new OpaqueExplanation(
             before,
             calls.operations(listed),
-            wrong,
-            refused.possible(),
+            refusedOperation,
+            refused.possibleStates(),
             orders.flatMap(this::reason),
             orders.isPresent());
     List<Step> order =
         longest.stream()
             .filter(it -> listed.get(it.call()))
-            .map(it -> new Step(calls.operation(it.call()), steps.describe(it.state())))
+            .map(it -> new Step(calls.operation(it.call()), transitions.describe(it.state())))
             .toList();
     return new Counterexample(
-        wrong,
-        refused.possible(),
-        text.certificate(),
-        () -> Reasons.of(text.inFull(order)),
+        refusedOperation,
+        refused.possibleStates(),
+        explanation.certificate(),
+        () -> Reasons.of(explanation.explainInFull(order)),
         () -> order);
   }
 
   /**
-   * The earliest position from which at most {@link #WINDOW} calls are listed, unless more are open
-   * at the end.
+   * The earliest position from which at most {@link #WINDOW_CALLS} calls are listed, unless more
+   * are open at the end.
    */
   private int windowStart() {
     int listed =
-        where(call -> !calls.isCrashed(call) && calls.returned()[call] >= end).cardinality();
+        callsWhere(call -> !calls.isCrashed(call) && calls.returned()[call] >= end).cardinality();
     for (int at = end - 1; at >= 0; at--) {
       int event = calls.events()[at];
-      if (((event & 1) == 1 || calls.isCrashed(event >> 1)) && ++listed > WINDOW) {
+      if (((event & 1) == 1 || calls.isCrashed(event >> 1)) && ++listed > WINDOW_CALLS) {
         return at + 1;
       }
     }
     return 0;
   }
 
-  /** Among the calls that began before the refused one returned. */
-  private BitSet where(IntPredicate wanted) {
+  /** The matching calls that began before the refused call returned. */
+  private BitSet callsWhere(IntPredicate wanted) {
     BitSet found = new BitSet();
     for (int call = 0; call < calls.size() && calls.invoked()[call] < end; call++) {
       found.set(call, wanted.test(call));
@@ -125,11 +128,14 @@ public final class OpaqueRefutation {
     return core;
   }
 
-  /** Empty unless some calls have no order, and the others of the window change nothing. */
-  private Optional<WindowOrders> refute(BitSet some, BitSet window, List<ResumeState> starts) {
-    WindowOrders orders = new WindowOrders(input, some, refused.call(), budget);
+  /**
+   * Returns the orders tried if the given calls have no legal order and the window's other calls
+   * change no state; otherwise empty.
+   */
+  private Optional<WindowOrders> refute(BitSet subset, BitSet window, List<ResumeState> starts) {
+    WindowOrders orders = new WindowOrders(input, subset, refused.call(), budget);
     return orders.refute(starts)
-            && window.stream().noneMatch(call -> !some.get(call) && orders.isChangedBy(call))
+            && window.stream().noneMatch(call -> !subset.get(call) && orders.isChangedBy(call))
         ? Optional.of(orders)
         : Optional.empty();
   }
@@ -138,9 +144,9 @@ public final class OpaqueRefutation {
     int kind = calls.kind()[refused.call()];
     return orders.statesAtRefusal().stream()
         .flatMap(state ->
-            steps
+            transitions
                 .whyImpossible(state, kind)
-                .map(why -> new OpaqueExplanation.Objection(steps.describe(state), why))
+                .map(why -> new OpaqueExplanation.Objection(transitions.describe(state), why))
                 .stream())
         .findFirst();
   }

@@ -26,30 +26,33 @@ import minos.model.Stack;
  * @param calls all calls that were checked
  */
 public record RefutationFinder(
-    Model<?> model, Calls calls, StateTransitions steps, SearchResult.Refused refused) {
+    Model<?> model, Calls calls, StateTransitions transitions, SearchResult.Refused refused) {
 
   public Counterexample explain(SearchBudget budget) {
-    return explain(ContradictionShrinker.core(calls, steps, refused.call(), budget));
+    return explain(ContradictionShrinker.core(calls, transitions, refused.call(), budget));
   }
 
   /**
-   * @param core calls that contradict each other, the refused one among them
+   * Explains a contradiction that is already shrunk.
+   *
+   * @param core calls that contradict each other, including the refused call
    */
   public Counterexample explain(BitSet core) {
-    Certificate certificate = named(core).orElseGet(() -> general(core));
-    return new Counterexample(calls.operation(refused.call()), refused.possible(), certificate);
+    Certificate certificate = specificCertificate(core).orElseGet(() -> noOrderCertificate(core));
+    return new Counterexample(
+        calls.operation(refused.call()), refused.possibleStates(), certificate);
   }
 
-  private Optional<Certificate> named(BitSet core) {
+  private Optional<Certificate> specificCertificate(BitSet core) {
     return switch (model) {
-      case Elements set -> new ElementContradictionFinder(this).rule();
-      case Stack stack -> new ElementContradictionFinder(this).rule();
-      case FifoQueue queue -> new ElementContradictionFinder(this).rule();
-      case PriorityQueue queue -> new ElementContradictionFinder(this).rule();
-      case FencedLock lock -> new LockContradictionFinder(calls, refused.call()).rule();
+      case Elements set -> new ElementContradictionFinder(this).findCertificate();
+      case Stack stack -> new ElementContradictionFinder(this).findCertificate();
+      case FifoQueue queue -> new ElementContradictionFinder(this).findCertificate();
+      case PriorityQueue queue -> new ElementContradictionFinder(this).findCertificate();
+      case FencedLock lock -> new LockContradictionFinder(calls, refused.call()).findCertificate();
       default ->
-          steps instanceof RegisterTransitions values
-              ? new RegisterContradictionFinder(this, values, core).rule()
+          transitions instanceof RegisterTransitions values
+              ? new RegisterContradictionFinder(this, values, core).findCertificate()
               : Optional.empty();
     };
   }
@@ -58,14 +61,14 @@ public record RefutationFinder(
    * The certificate that no order exists. States that calls of unknown outcome may have left are
    * not listed, since the search does not visit those that explain nothing.
    */
-  private Certificate general(BitSet core) {
+  private Certificate noOrderCertificate(BitSet core) {
     boolean mayBeMore =
-        steps.mergesStates()
+        transitions.mergesStates()
             || IntStream.range(0, calls.size())
                 .filter(calls::isCrashed)
                 .anyMatch(call -> calls.invoked()[call] < calls.returned()[refused.call()]);
     List<Operation> operations = calls.operations(core);
     return new Certificate.NoOrder(
-        operations, calls.operation(refused.call()), refused.possible(), mayBeMore);
+        operations, calls.operation(refused.call()), refused.possibleStates(), mayBeMore);
   }
 }

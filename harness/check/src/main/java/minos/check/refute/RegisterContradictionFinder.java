@@ -24,77 +24,80 @@ final class RegisterContradictionFinder {
 
   private final Model<?> model;
   private final Calls calls;
-  private final RegisterTransitions values;
+  private final RegisterTransitions register;
   private final BitSet core;
-  private final int last;
+  private final int refusedCall;
   private final int value;
 
   /** The calls, except the refused one, that write the value that the refused call found. */
   private final int[] sources;
 
   /**
-   * @param core calls that contradict each other, the refused one among them
+   * Collects the writes of the value that the refused call read.
+   *
+   * @param core calls that contradict each other, including the refused call
    */
   RegisterContradictionFinder(
-      RefutationFinder refutation, RegisterTransitions values, BitSet core) {
+      RefutationFinder refutation, RegisterTransitions register, BitSet core) {
     this.model = refutation.model();
     this.calls = refutation.calls();
-    this.values = values;
+    this.register = register;
     this.core = core;
-    this.last = refutation.refused().call();
-    this.value = found(last);
+    this.refusedCall = refutation.refused().call();
+    this.value = expected(refusedCall);
     this.sources =
         IntStream.range(0, calls.size())
-            .filter(call -> call != last && left(call) == value)
+            .filter(call -> call != refusedCall && written(call) == value)
             .toArray();
   }
 
-  private int found(int call) {
-    return values.found(calls.kind()[call]);
+  private int expected(int call) {
+    return register.expected(calls.kind()[call]);
   }
 
-  private int left(int call) {
-    return values.left(calls.kind()[call]);
+  private int written(int call) {
+    return register.written(calls.kind()[call]);
   }
 
   /** Returns a certificate for the contradiction; empty if it is not one of the common ones. */
-  Optional<Certificate> rule() {
+  Optional<Certificate> findCertificate() {
     return value == ANY
         ? Optional.empty()
         : unfounded()
             .or(this::takenTwice)
             .or(this::overwritten)
-            .or(this::seenOtherwise)
+            .or(this::newerValueRead)
             .or(this::cameBack)
             .or(this::disagreement);
   }
 
   private Optional<Certificate> unfounded() {
-    return timesThere() > 0
+    return timesWritten() > 0
         ? Optional.empty()
-        : Optional.of(new Certificate.Unfounded(calls.operation(last), name(), List.of()));
+        : Optional.of(
+            new Certificate.Unfounded(calls.operation(refusedCall), readValue(), List.of()));
   }
 
   /** How often the register may have got the value before the refused call returned. */
-  private long timesThere() {
-    return timely().count() + (value == values.initial() ? 1 : 0);
+  private long timesWritten() {
+    return possibleSources().count() + (value == register.initial() ? 1 : 0);
   }
 
   /** The value that the refused call found. */
-  private @Nullable Object name() {
+  private @Nullable Object readValue() {
     return model
-        .access(Call.forModel(model, calls.operation(last)))
+        .access(Call.forModel(model, calls.operation(refusedCall)))
         .map(Access::found)
         .orElse(null);
   }
 
   private Optional<Certificate> takenTwice() {
-    return replaces(last) ? takenTwiceAtOnce().or(this::takenTooOften) : Optional.empty();
+    return replaces(refusedCall) ? takenTwiceAtOnce().or(this::takenTooOften) : Optional.empty();
   }
 
   /** Whether the call replaced the value that the refused call found. */
   private boolean replaces(int call) {
-    return found(call) == value && left(call) != ANY && left(call) != value;
+    return expected(call) == value && written(call) != ANY && written(call) != value;
   }
 
   /**
@@ -103,31 +106,32 @@ final class RegisterContradictionFinder {
    */
   private Optional<Certificate> takenTwiceAtOnce() {
     return core.stream()
-        .filter(call -> call != last && replaces(call))
-        .filter(call -> calls.returned()[call] < calls.returned()[last])
-        .filter(call -> timely().allMatch(put -> calls.precedes(put, call)))
-        .filter(call -> timely().allMatch(put -> calls.precedes(put, last)))
+        .filter(call -> call != refusedCall && replaces(call))
+        .filter(call -> calls.returned()[call] < calls.returned()[refusedCall])
+        .filter(call -> possibleSources().allMatch(put -> calls.precedes(put, call)))
+        .filter(call -> possibleSources().allMatch(put -> calls.precedes(put, refusedCall)))
         .boxed()
         .findFirst()
-        .map(call -> taken(call));
+        .map(call -> takenTwiceBy(call));
   }
 
   private Optional<Certificate> takenTooOften() {
     int[] earlier =
         IntStream.range(0, calls.size())
-            .filter(call -> replaces(call) && calls.returned()[call] < calls.returned()[last])
+            .filter(
+                call -> replaces(call) && calls.returned()[call] < calls.returned()[refusedCall])
             .toArray();
-    return earlier.length < timesThere() ? Optional.empty() : Optional.of(taken(earlier));
+    return earlier.length < timesWritten() ? Optional.empty() : Optional.of(takenTwiceBy(earlier));
   }
 
   /**
    * @param earlier the calls that took the value before the refused one
    */
-  private Certificate taken(int... earlier) {
+  private Certificate takenTwiceBy(int... earlier) {
     return new Certificate.TakenTwice(
-        name(),
-        operations(timely()),
-        operations(IntStream.concat(IntStream.of(earlier), IntStream.of(last))));
+        readValue(),
+        operations(possibleSources()),
+        operations(IntStream.concat(IntStream.of(earlier), IntStream.of(refusedCall))));
   }
 
   private List<Operation> operations(IntStream some) {
@@ -135,8 +139,9 @@ final class RegisterContradictionFinder {
   }
 
   /** The calls that write the value and began before the refused call returned. */
-  private IntStream timely() {
-    return IntStream.of(sources).filter(put -> calls.invoked()[put] < calls.returned()[last]);
+  private IntStream possibleSources() {
+    return IntStream.of(sources)
+        .filter(put -> calls.invoked()[put] < calls.returned()[refusedCall]);
   }
 
   /**
@@ -144,12 +149,13 @@ final class RegisterContradictionFinder {
    * it.
    */
   private Optional<Certificate> cameBack() {
-    if (timesThere() > 1) {
+    if (timesWritten() > 1) {
       return Optional.empty();
     }
     Optional<Certificate> swapped =
         core.stream()
-            .filter(call -> call != last && replaces(call) && calls.precedes(call, last))
+            .filter(
+                call -> call != refusedCall && replaces(call) && calls.precedes(call, refusedCall))
             .boxed()
             .findFirst()
             .map(call -> cameBack(call, call));
@@ -158,14 +164,15 @@ final class RegisterContradictionFinder {
     }
     OptionalInt seen =
         core.stream()
-            .filter(call -> call != last && found(call) == value && !calls.isCrashed(call))
+            .filter(
+                call -> call != refusedCall && expected(call) == value && !calls.isCrashed(call))
             .reduce((one, other) -> calls.returned()[one] <= calls.returned()[other] ? one : other);
     if (seen.isEmpty()) {
       return Optional.empty();
     }
     return core.stream()
-        .filter(call -> isAnother(call) && calls.precedes(seen.getAsInt(), call))
-        .filter(call -> calls.precedes(call, last))
+        .filter(call -> showsOtherValue(call) && calls.precedes(seen.getAsInt(), call))
+        .filter(call -> calls.precedes(call, refusedCall))
         .boxed()
         .findFirst()
         .map(call -> cameBack(seen.getAsInt(), call));
@@ -173,16 +180,16 @@ final class RegisterContradictionFinder {
 
   private Certificate cameBack(int seen, int since) {
     return new Certificate.CameBack(
-        calls.operation(last),
-        name(),
-        operations(timely()),
+        calls.operation(refusedCall),
+        readValue(),
+        operations(possibleSources()),
         calls.operation(seen),
         calls.operation(since));
   }
 
   /** Whether the object held another value after the call. */
-  private boolean isAnother(int call) {
-    int after = left(call) == ANY ? found(call) : left(call);
+  private boolean showsOtherValue(int call) {
+    int after = written(call) == ANY ? expected(call) : written(call);
     return after != ANY && after != value;
   }
 
@@ -191,56 +198,57 @@ final class RegisterContradictionFinder {
    * before the other read began.
    */
   private Optional<Certificate> disagreement() {
-    if (left(last) != ANY) {
+    if (written(refusedCall) != ANY) {
       return Optional.empty();
     }
     return core.stream()
-        .filter(call -> left(call) == ANY && isAnother(call) && !calls.isCrashed(call))
+        .filter(call -> written(call) == ANY && showsOtherValue(call) && !calls.isCrashed(call))
         .limit(CANDIDATES_MAX)
-        .filter(call -> timely().allMatch(put -> calls.precedes(put, call)))
-        .filter(call -> puts(found(call), call).allMatch(put -> calls.precedes(put, last)))
+        .filter(call -> possibleSources().allMatch(put -> calls.precedes(put, call)))
+        .filter(
+            call -> puts(expected(call), call).allMatch(put -> calls.precedes(put, refusedCall)))
         .boxed()
         .findFirst()
         .map(call ->
             new Certificate.Disagreement(
                 calls.operation(call),
-                calls.operation(last),
-                operations(IntStream.concat(puts(found(call), call), timely()))));
+                calls.operation(refusedCall),
+                operations(IntStream.concat(puts(expected(call), call), possibleSources()))));
   }
 
   /** The calls that write the value {@code other} and began before {@code finder} returned. */
   private IntStream puts(int other, int finder) {
     return IntStream.range(0, calls.size())
-        .filter(call -> left(call) == other && calls.invoked()[call] < calls.returned()[finder]);
+        .filter(call -> written(call) == other && calls.invoked()[call] < calls.returned()[finder]);
   }
 
   private Optional<Certificate> overwritten() {
-    return between(call -> left(call) != ANY && left(call) != value)
+    return between(call -> written(call) != ANY && written(call) != value)
         .map(write ->
             overwritten(write, sawNewer(write) ? Evidence.SEEN_WRITE : Evidence.UNSEEN_WRITE));
   }
 
-  private Optional<Certificate> seenOtherwise() {
-    return between(call -> left(call) == ANY && found(call) != ANY && found(call) != value)
+  private Optional<Certificate> newerValueRead() {
+    return between(call -> written(call) == ANY && expected(call) != ANY && expected(call) != value)
         .map(other -> overwritten(other, Evidence.READ));
   }
 
   private Certificate overwritten(int since, Evidence evidence) {
     List<Operation> origins = operations(IntStream.of(sources).filter(core::get));
     return new Certificate.Overwritten(
-        calls.operation(last), name(), origins, calls.operation(since), evidence);
+        calls.operation(refusedCall), readValue(), origins, calls.operation(since), evidence);
   }
 
   /** Whether some call read the value of that write, or of a later acknowledged one. */
   private boolean sawNewer(int write) {
     BitSet newer = new BitSet();
     IntStream.range(0, calls.size())
-        .filter(call -> left(call) != ANY && calls.precedes(call, last))
+        .filter(call -> written(call) != ANY && calls.precedes(call, refusedCall))
         .filter(call -> calls.invoked()[call] >= calls.invoked()[write])
-        .forEach(call -> newer.set(left(call)));
+        .forEach(call -> newer.set(written(call)));
     return IntStream.range(0, calls.size())
-        .filter(call -> found(call) != ANY && !calls.isCrashed(call))
-        .anyMatch(call -> newer.get(found(call)));
+        .filter(call -> expected(call) != ANY && !calls.isCrashed(call))
+        .anyMatch(call -> newer.get(expected(call)));
   }
 
   /**
@@ -250,8 +258,8 @@ final class RegisterContradictionFinder {
   private Optional<Integer> between(IntPredicate wanted) {
     return core.stream()
         .filter(wanted)
-        .filter(call -> calls.precedes(call, last))
-        .filter(call -> timely().allMatch(source -> calls.precedes(source, call)))
+        .filter(call -> calls.precedes(call, refusedCall))
+        .filter(call -> possibleSources().allMatch(source -> calls.precedes(source, call)))
         .boxed()
         .reduce((first, second) -> second);
   }

@@ -23,46 +23,48 @@ public final class ValueOriginFinder {
       Set.of("write", "put", "cas", "enqueue", "push", "add", "append");
 
   private final Columns columns;
-  private final Certificate.Unfounded finding;
-  private final long found;
+  private final Certificate.Unfounded certificate;
+  private final long readCompletion;
   private final Map<Integer, Boolean> alike = new HashMap<>();
 
-  private ValueOriginFinder(Columns columns, Certificate.Unfounded finding) {
+  private ValueOriginFinder(Columns columns, Certificate.Unfounded certificate) {
     this.columns = columns;
-    this.finding = finding;
-    found = finding.finder().completion().orElseThrow().index();
+    this.certificate = certificate;
+    readCompletion = certificate.finder().completion().orElseThrow().index();
   }
 
   /**
    * Adds the origin of the value to the certificate, if it was found.
    *
-   * @param operations all on the object, by their numbers in the columns
+   * @param operations all operations on the object, by their numbers in the columns
    */
-  public static Certificate named(
-      Columns columns, IntStream operations, Certificate.Unfounded finding) {
-    return new ValueOriginFinder(columns, finding)
-        .among(operations)
-        .map(
-            origin -> new Certificate.Unfounded(finding.finder(), finding.value(), List.of(origin)))
-        .orElse(finding);
+  public static Certificate withOrigin(
+      Columns columns, IntStream operations, Certificate.Unfounded certificate) {
+    return new ValueOriginFinder(columns, certificate)
+        .findOrigin(operations)
+        .map(origin ->
+            new Certificate.Unfounded(certificate.finder(), certificate.value(), List.of(origin)))
+        .orElse(certificate);
   }
 
-  private Optional<Operation> among(IntStream operations) {
-    int wanted = columns.values().find(finding.value());
+  private Optional<Operation> findOrigin(IntStream operations) {
+    int wanted = columns.values().find(certificate.value());
     Operation late = null;
     Operation similar = null;
     for (int operation : operations.toArray()) {
       if (PUTS.contains(columns.fAt(columns.f(operation)))) {
-        int put = put(operation);
-        if (put == wanted && columns.isFailed(operation) && isInTime(operation)) {
+        int writtenValue = writtenValue(operation);
+        if (writtenValue == wanted
+            && columns.isFailed(operation)
+            && beganBeforeReadEnded(operation)) {
           return Optional.of(columns.operation(operation));
         }
-        if (put == wanted && late == null && !columns.isFailed(operation)) {
+        if (writtenValue == wanted && late == null && !columns.isFailed(operation)) {
           late = columns.operation(operation);
         } else if (similar == null
             && !columns.isFailed(operation)
-            && alike.computeIfAbsent(put, this::isAlike)
-            && isInTime(operation)) {
+            && alike.computeIfAbsent(writtenValue, this::isAlike)
+            && beganBeforeReadEnded(operation)) {
           similar = columns.operation(operation);
         }
       }
@@ -70,20 +72,20 @@ public final class ValueOriginFinder {
     return Optional.ofNullable(late == null ? similar : late);
   }
 
-  private int put(int operation) {
+  private int writtenValue(int operation) {
     int argument = columns.argument(operation);
     boolean swaps = columns.fAt(columns.f(operation)).equals("cas");
     int second = swaps ? columns.values().second(argument) : Values.NONE;
     return second == Values.NONE ? argument : second;
   }
 
-  private boolean isInTime(int operation) {
-    return columns.operation(operation).invocation().index() < found;
+  private boolean beganBeforeReadEnded(int operation) {
+    return columns.operation(operation).invocation().index() < readCompletion;
   }
 
-  private boolean isAlike(int put) {
-    Object other = columns.values().get(put);
-    return !Objects.equals(other, finding.value()) && looksLike(other, finding.value());
+  private boolean isAlike(int writtenValue) {
+    Object other = columns.values().get(writtenValue);
+    return !Objects.equals(other, certificate.value()) && looksLike(other, certificate.value());
   }
 
   /** Whether two values of different types look the same, such as 1 and {@code "1"}. */

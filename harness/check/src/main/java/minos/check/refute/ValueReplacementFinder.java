@@ -7,24 +7,29 @@ import minos.check.calls.RegisterTransitions;
 
 /**
  * Finds the event by which a value written by a call must have been replaced. This is the return of
- * the first later call that certainly happened and left a value, or found another one.
+ * the first later call that certainly happened, and either wrote any value or read a different one.
  */
 final class ValueReplacementFinder {
-  /** Stands for whatever value a writing call found, since its write alone proves a replacement. */
-  private static final int WHATEVER = -2;
+  /**
+   * A placeholder for the value read by a call that writes, since its write alone proves a
+   * replacement.
+   */
+  private static final int ANY_WRITE = -2;
 
   private final Calls calls;
-  private final int[] left;
+  private final int[] written;
   private final int[] firstReturn;
   private final int[] firstFound;
   private final int[] otherReturn;
 
   /**
+   * Indexes the returns of the witnesses.
+   *
    * @param witnesses the calls that may serve as evidence
    */
   ValueReplacementFinder(Calls calls, RegisterTransitions values, BitSet witnesses) {
     this.calls = calls;
-    left = Arrays.stream(calls.kind()).map(values::left).toArray();
+    written = Arrays.stream(calls.kind()).map(values::written).toArray();
     int ranks = 2 * calls.size() + 1;
     firstReturn = new int[ranks + 1];
     firstFound = new int[ranks + 1];
@@ -41,11 +46,11 @@ final class ValueReplacementFinder {
       otherReturn[rank] = otherReturn[rank + 1];
       int witness = witnessAt[rank];
       if (witness >= 0 && !calls.isCrashed(witness)) {
-        int found = values.found(calls.kind()[witness]);
-        if (left[witness] != RegisterTransitions.ANY) {
-          note(rank, calls.returned()[witness], WHATEVER);
+        int found = values.expected(calls.kind()[witness]);
+        if (written[witness] != RegisterTransitions.ANY) {
+          recordReturn(rank, calls.returned()[witness], ANY_WRITE);
         } else if (found != RegisterTransitions.ANY) {
-          note(rank, calls.returned()[witness], found);
+          recordReturn(rank, calls.returned()[witness], found);
         }
       }
     }
@@ -55,7 +60,7 @@ final class ValueReplacementFinder {
    * Keeps the two earliest returns that belong to different values, among the calls that begin at
    * the rank or later.
    */
-  private void note(int rank, int returned, int found) {
+  private void recordReturn(int rank, int returned, int found) {
     if (returned < firstReturn[rank]) {
       if (found != firstFound[rank]) {
         otherReturn[rank] = firstReturn[rank];
@@ -68,11 +73,11 @@ final class ValueReplacementFinder {
   }
 
   /** The rank at which the value was certainly replaced; {@link Calls#NEVER} if it was not. */
-  int since(int leaver) {
-    if (calls.isCrashed(leaver)) {
+  int replacedAt(int writer) {
+    if (calls.isCrashed(writer)) {
       return Calls.NEVER;
     }
-    int after = calls.returned()[leaver] + 1;
-    return firstFound[after] == left[leaver] ? otherReturn[after] : firstReturn[after];
+    int after = calls.returned()[writer] + 1;
+    return firstFound[after] == written[writer] ? otherReturn[after] : firstReturn[after];
   }
 }

@@ -13,41 +13,43 @@ import minos.check.search.ResumeState;
 import minos.check.search.SearchBudget;
 
 /**
- * Tries all orders of a few calls, from each configuration that the calls before them can lead to.
- * It has none of the reductions of the search, and so confirms it.
+ * Tries all orders of a few calls, from each configuration that the earlier calls can lead to. Uses
+ * none of the main search's reductions, and so confirms its result.
  */
 final class WindowOrders {
   private static final int CONFIGURATIONS_MAX = 50_000;
 
   private final Calls calls;
-  private final StateTransitions steps;
+  private final StateTransitions transitions;
   private final int[] members;
   private final int refused;
   private final SearchBudget budget;
-  private final Set<Placed> tried = new HashSet<>();
-  private final List<Taken> order = new ArrayList<>();
+  private final Set<Configuration> tried = new HashSet<>();
+  private final List<OrderedCall> order = new ArrayList<>();
   private final BitSet states = new BitSet();
   private final Set<Integer> statesAtRefusal = new LinkedHashSet<>();
-  private List<Taken> longest = List.of();
+  private List<OrderedCall> longest = List.of();
 
-  private record Placed(BitSet members, int state) {}
+  private record Configuration(BitSet members, int state) {}
 
   /** A call in an order, with the state after it. */
-  record Taken(int call, int state) {}
+  record OrderedCall(int call, int state) {}
 
   /**
-   * @param refused the call at whose return the window ends; those that return later need not be
+   * Creates a search over the window.
+   *
+   * @param refused the call at whose return the window ends; calls that return later need not be
    *     placed
    */
   WindowOrders(CallsByObject.SearchInput input, BitSet members, int refused, SearchBudget budget) {
     this.calls = input.calls();
-    this.steps = input.steps();
+    this.transitions = input.transitions();
     this.members = members.stream().toArray();
     this.refused = refused;
     this.budget = budget;
   }
 
-  /** Returns whether it is certain that no order has the refused call. */
+  /** Returns whether it is certain that no legal order includes the refused call. */
   boolean refute(List<ResumeState> starts) {
     for (ResumeState start : starts) {
       BitSet placed = new BitSet();
@@ -66,7 +68,7 @@ final class WindowOrders {
   boolean isChangedBy(int call) {
     return states.stream()
         .anyMatch(state -> {
-          int next = steps.step(state, calls.kind()[call]);
+          int next = transitions.step(state, calls.kind()[call]);
           return next != StateTransitions.ILLEGAL && next != state;
         });
   }
@@ -77,12 +79,12 @@ final class WindowOrders {
   }
 
   /** An order of the calls that returned before the refused one, with few of unknown outcome. */
-  List<Taken> longest() {
+  List<OrderedCall> longest() {
     return longest;
   }
 
   private boolean mayComplete(ResumeState start, BitSet placed, int state) {
-    if (!tried.add(new Placed(placed, state))) {
+    if (!tried.add(new Configuration(placed, state))) {
       return false;
     }
     int deadline = firstReturn(placed);
@@ -94,7 +96,7 @@ final class WindowOrders {
     states.set(state);
     if (deadline == calls.returned()[refused]) {
       longest =
-          statesAtRefusal.isEmpty() || crashed(order) < crashed(longest)
+          statesAtRefusal.isEmpty() || countCrashed(order) < countCrashed(longest)
               ? List.copyOf(order)
               : longest;
       statesAtRefusal.add(state);
@@ -103,19 +105,19 @@ final class WindowOrders {
         i < members.length && calls.invoked()[members[i]] < deadline;
         i = placed.nextClearBit(i + 1)) {
       int call = members[i];
-      BitSet more = (BitSet) placed.clone();
-      more.set(i);
-      // It has had its result before the window, where it left the state alone.
+      BitSet nextPlaced = (BitSet) placed.clone();
+      nextPlaced.set(i);
+      // The call may have taken effect before the window, without changing the state.
       if (start.settled().get(call)
           && calls.returned()[call] == deadline
-          && mayComplete(start, more, state)) {
+          && mayComplete(start, nextPlaced, state)) {
         return true;
       }
-      int next = steps.step(state, calls.kind()[call]);
+      int next = transitions.step(state, calls.kind()[call]);
       boolean isUseless = next == state && calls.returned()[call] > calls.returned()[refused];
       if (next != StateTransitions.ILLEGAL && !isUseless) {
-        order.add(new Taken(call, next));
-        if (mayComplete(start, more, next)) {
+        order.add(new OrderedCall(call, next));
+        if (mayComplete(start, nextPlaced, next)) {
           return true;
         }
         order.removeLast();
@@ -124,7 +126,7 @@ final class WindowOrders {
     return false;
   }
 
-  private long crashed(List<Taken> some) {
+  private long countCrashed(List<OrderedCall> some) {
     return some.stream().filter(it -> calls.isCrashed(it.call())).count();
   }
 

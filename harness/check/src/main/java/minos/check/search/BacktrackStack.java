@@ -28,7 +28,9 @@ final class BacktrackStack {
   private int size;
 
   /**
-   * @param stride longs in a configuration
+   * Creates an empty stack.
+   *
+   * @param stride the number of longs in a configuration
    */
   BacktrackStack(int stride) {
     this.stride = stride;
@@ -53,14 +55,14 @@ final class BacktrackStack {
   /**
    * Adds a choice at the current point; it is tried after all others there.
    *
-   * @param how index of the open call, or one of the constants
+   * @param move index of the open call, or one of the constants
    */
-  void offer(int kind, int how) {
+  void offer(int kind, int move) {
     int end = ends[size - 1]++;
     if (end == choices.length) {
       choices = Arrays.copyOf(choices, 2 * end);
     }
-    choices[end] = (long) kind << 32 | (how + 2);
+    choices[end] = (long) kind << 32 | (move + 2);
   }
 
   /** Tries another choice first at the current point, at random. */
@@ -83,7 +85,7 @@ final class BacktrackStack {
     return (int) (choice >>> 32);
   }
 
-  static int how(long choice) {
+  static int move(long choice) {
     return (int) choice - 2;
   }
 

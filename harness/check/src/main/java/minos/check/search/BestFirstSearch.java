@@ -9,27 +9,27 @@ import minos.check.calls.Calls;
 import minos.check.calls.StateTransitions;
 
 /**
- * Searches for an order with a model of the user, where no values show the way as they do for
- * {@link GoalDirectedSearch}.
+ * Searches for an order with a user's model, where no register values guide the search as they do
+ * in {@link GoalDirectedSearch}.
  *
- * <p>It goes on with the configuration that has come furthest, less a price for each call of
- * unknown outcome that it has used. Those that never took effect stay available to the end, and a
- * plain depth-first search tries all their subsets at each dead end. This one first tries other
- * orders of the last few calls, then one such call, then two.
+ * <p>It expands the configuration with the best score: its position, minus a penalty for each call
+ * of unknown outcome that it has used. Calls that never took effect stay available to the end, and
+ * a plain depth-first search tries all their subsets at each dead end. This search first tries
+ * other orders of the last few calls, then one call of unknown outcome, then two.
  */
 final class BestFirstSearch {
-  /** Prices, in events. Most calls that time out take effect soon or never. */
-  private static final int PRICE_OF_RECENT = 8;
+  /** Penalties, in events. Most calls that time out take effect soon or never. */
+  private static final int RECENT_CRASH_PENALTY = 8;
 
-  private static final int PRICE_OF_OLD = 48;
+  private static final int OLD_CRASH_PENALTY = 48;
 
   /** For how many events a call of unknown outcome is recent. */
-  private static final int RECENT = 128;
+  private static final int RECENT_EVENTS = 128;
 
   private static final long TASK_BYTES = 48;
 
   private final Calls calls;
-  private final StateTransitions steps;
+  private final StateTransitions transitions;
   private final SearchMoves moves;
   private final SearchBudget budget;
   private final SearchConfigurationSet seen;
@@ -37,31 +37,31 @@ final class BestFirstSearch {
   private final long[] current;
 
   /** The states that were possible before the return at {@link #furthest}. */
-  private final BitSet statesThere = new BitSet();
+  private final BitSet statesAtFurthest = new BitSet();
 
   private int position;
   private int furthest = -1;
   private int tasksMade;
 
-  /** The calls that a task tries, in the order of a configuration's tasks. */
+  /** The groups of calls that a task can try, in the order in which a configuration tries them. */
   private enum Choice {
     OPEN(0),
-    RECENTLY_CRASHED(PRICE_OF_RECENT),
-    LONG_CRASHED(PRICE_OF_OLD);
+    RECENTLY_CRASHED(RECENT_CRASH_PENALTY),
+    LONG_CRASHED(OLD_CRASH_PENALTY);
 
-    private final int price;
+    private final int penalty;
 
-    Choice(int price) {
-      this.price = price;
+    Choice(int penalty) {
+      this.penalty = penalty;
     }
   }
 
   /**
-   * The choices that are left in a configuration.
+   * The remaining choices of a configuration.
    *
-   * @param entry of the configuration in {@link #seen}
+   * @param entry the index of the configuration in {@link #seen}
    * @param from the index of the first call to try
-   * @param score the position, less the prices so far and that of this choice
+   * @param score the position, minus all penalties including this choice's
    */
   private record Task(int entry, int position, Choice choice, int from, int score, int serial)
       implements Comparable<Task> {
@@ -75,23 +75,25 @@ final class BestFirstSearch {
 
   BestFirstSearch(SearchMoves moves, SearchBudget budget) {
     this.calls = moves.calls();
-    this.steps = moves.steps();
+    this.transitions = moves.transitions();
     this.moves = moves;
     this.budget = budget;
-    this.seen = moves.configurations();
+    this.seen = moves.newConfigurationSet();
     this.current = moves.initial();
   }
 
   /** Returns the order that was found; empty if there is none, or if time or memory ran out. */
-  static Optional<int[]> order(Calls calls, StateTransitions steps, SearchBudget budget) {
-    SearchMoves moves = new SearchMoves(calls, steps, new SearchPaths(), SearchOptimizations.ALL);
+  static Optional<int[]> order(Calls calls, StateTransitions transitions, SearchBudget budget) {
+    SearchMoves moves =
+        new SearchMoves(calls, transitions, new SearchPaths(), SearchOptimizations.ALL);
     BestFirstSearch search = new BestFirstSearch(moves, budget);
-    return search.from(List.of(ResumeState.idle(steps.initial()))) instanceof SearchResult.Explained
+    return search.searchFrom(List.of(ResumeState.idle(transitions.initial())))
+            instanceof SearchResult.Linearizable
         ? Optional.of(moves.order(search.current))
         : Optional.empty();
   }
 
-  SearchResult from(List<ResumeState> starts) {
+  SearchResult searchFrom(List<ResumeState> starts) {
     List<long[]> first =
         starts.stream()
             .flatMap(start -> new SearchResumption(moves).configurationsOf(start).stream())
@@ -100,12 +102,12 @@ final class BestFirstSearch {
     for (long[] start : first) {
       System.arraycopy(start, 0, current, 0, current.length);
       if (advance(firstReturn, 0)) {
-        return new SearchResult.Explained();
+        return new SearchResult.Linearizable();
       }
     }
     while (!tasks.isEmpty()) {
       if (!budget.spend()
-          || !budget.fits(seen.bytes() + moves.bytes() + TASK_BYTES * tasks.size())) {
+          || !budget.checkMemory(seen.bytes() + moves.bytes() + TASK_BYTES * tasks.size())) {
         int returned =
             (int)
                 Arrays.stream(calls.events(), 0, furthest)
@@ -114,22 +116,25 @@ final class BestFirstSearch {
         return new SearchResult.Exhausted(calls.events()[furthest] >> 1, returned);
       }
       Task task = tasks.remove();
-      if (seen.has(task.entry())
-          && takeNext(task)
+      if (seen.isLive(task.entry())
+          && tryNextChoice(task)
           && advance(position, task.position() - task.score())) {
-        return new SearchResult.Explained();
+        return new SearchResult.Linearizable();
       }
     }
     return new SearchResult.Refused(
         calls.events()[furthest] >> 1,
-        statesThere.stream().limit(FrontierSearch.POSSIBLE_MAX).mapToObj(steps::describe).toList());
+        statesAtFurthest.stream()
+            .limit(FrontierSearch.REPORTED_STATES_MAX)
+            .mapToObj(transitions::describe)
+            .toList());
   }
 
   /**
-   * Lets calls return as long as they may, and leaves a task wherever there is a choice. Returns
+   * Advances over returns as far as possible, and queues a task wherever there is a choice. Returns
    * true at the end of the history.
    */
-  private boolean advance(int from, int paid) {
+  private boolean advance(int from, int totalPenalty) {
     for (int at = from; at < calls.events().length; at = nextReturn(at + 1)) {
       goTo(at);
       moves.normalize(current);
@@ -139,13 +144,13 @@ final class BestFirstSearch {
         if (entry < 0) {
           return false;
         }
-        tasks.add(new Task(entry, at, Choice.OPEN, 0, at - paid, tasksMade++));
+        tasks.add(new Task(entry, at, Choice.OPEN, 0, at - totalPenalty, tasksMade++));
       }
       if (!mayReturn) {
         noteDeadEnd();
         return false;
       }
-      moves.settle(current);
+      moves.applyReturn(current);
     }
     return true;
   }
@@ -153,25 +158,25 @@ final class BestFirstSearch {
   private void noteDeadEnd() {
     if (position > furthest) {
       furthest = position;
-      statesThere.clear();
+      statesAtFurthest.clear();
     }
     if (position == furthest) {
-      statesThere.set(SearchMoves.state(current));
+      statesAtFurthest.set(SearchMoves.state(current));
     }
   }
 
   /**
-   * Makes the task's next choice in {@link #current}, and leaves a task for the others; false if it
-   * has none.
+   * Applies the task's next choice to {@link #current}, and queues a task for the remaining
+   * choices; false if no choice is left.
    */
-  private boolean takeNext(Task task) {
+  private boolean tryNextChoice(Task task) {
     goTo(task.position());
     seen.copyTo(task.entry(), current);
     current[0] = seen.state(task.entry());
     Choice choice = task.choice();
     int count = choice == Choice.OPEN ? moves.open().size() : moves.crashed().worthTrying();
     for (int i = task.from(); i < count; i++) {
-      if (choice == Choice.OPEN ? takeOpen(i) : takeCrashed(count - 1 - i, choice)) {
+      if (choice == Choice.OPEN ? tryOpenCall(i) : tryCrashedCall(count - 1 - i, choice)) {
         tasks.add(new Task(task.entry(), position, choice, i + 1, task.score(), tasksMade++));
         return true;
       }
@@ -184,36 +189,36 @@ final class BestFirstSearch {
               position,
               next,
               0,
-              task.score() + choice.price - next.price,
+              task.score() + choice.penalty - next.penalty,
               tasksMade++));
     }
     return false;
   }
 
-  private boolean takeOpen(int i) {
+  private boolean tryOpenCall(int i) {
     int kind = moves.open().kind(i);
     if (moves.isEager(kind) || !moves.isNext(current, i)) {
       return false;
     }
-    int state = steps.step(SearchMoves.state(current), kind);
+    int state = transitions.step(SearchMoves.state(current), kind);
     if (state != StateTransitions.ILLEGAL) {
-      moves.take(current, i, state);
+      moves.linearize(current, i, state);
     }
     return state != StateTransitions.ILLEGAL;
   }
 
-  private boolean takeCrashed(int i, Choice choice) {
+  private boolean tryCrashedCall(int i, Choice choice) {
     int kind = moves.crashed().worthTrying(i);
     int age = moves.open().returned(0) - calls.invoked()[moves.crashed().latest(kind)];
-    if ((age <= RECENT) != (choice == Choice.RECENTLY_CRASHED)
+    if ((age <= RECENT_EVENTS) != (choice == Choice.RECENTLY_CRASHED)
         || !moves.isNextCrashed(current, kind)) {
       return false;
     }
-    int state = steps.step(SearchMoves.state(current), kind);
+    int state = transitions.step(SearchMoves.state(current), kind);
     if (state == StateTransitions.ILLEGAL || state == SearchMoves.state(current)) {
       return false;
     }
-    moves.takeCrashed(current, kind, state);
+    moves.linearizeCrashed(current, kind, state);
     return true;
   }
 
@@ -225,20 +230,20 @@ final class BestFirstSearch {
     return at;
   }
 
-  /** Brings the open calls to the return at a position. */
+  /** Updates the open calls to match the return at the given position. */
   private void goTo(int target) {
     if (target < position) {
       moves.rewind(position, target);
     }
     for (int at = position; at < target; at++) {
       if ((calls.events()[at] & 1) == 0) {
-        moves.begin(calls.events()[at] >> 1);
+        moves.invoke(calls.events()[at] >> 1);
       } else {
         moves.open().removeFirst();
       }
     }
     if (target != position) {
-      moves.prepare(calls.events()[target] >> 1);
+      moves.prepareReturn(calls.events()[target] >> 1);
       position = target;
     }
   }

@@ -10,17 +10,18 @@ import minos.check.calls.StateTransitions;
 /**
  * Offers the choices that a depth-first search has at a return, the most promising first.
  *
- * <p>On a register, values are scarce: each write provides its value once, and a compare-and-set
- * needs the value that it finds for itself alone. So the search does what costs nothing. Before a
- * value is overwritten, it does the compare-and-sets that find it. It does a write that is about to
- * return if a call still needs its value, unless nothing else could bring back the present value.
+ * <p>On a register, each write provides its value only once, and a compare-and-set consumes the
+ * value that it finds. So the search prefers moves that waste no value. Before a value is
+ * overwritten, it linearizes the compare-and-sets that expect that value. It linearizes a write
+ * that is about to return if a call still needs the written value, and another write can restore
+ * the current value.
  */
 final class ChoiceOrder {
-  private static final int LOOK_AHEAD = 64;
-  private static final int FAR = Integer.MAX_VALUE;
+  private static final int LOOKAHEAD_EVENTS = 64;
+  private static final int UNREACHABLE = Integer.MAX_VALUE;
 
   private final Calls calls;
-  private final StateTransitions steps;
+  private final StateTransitions transitions;
   private final SearchMoves moves;
   private final OpenCalls open;
   private final BacktrackStack branches;
@@ -32,13 +33,13 @@ final class ChoiceOrder {
   /** For each value, the number of calls of unknown outcome needed to get from it to the goal. */
   private final int[] distance;
 
-  private boolean isMeasured;
+  private boolean hasDistances;
 
   /** Whether compare-and-sets are offered before anything that overwrites the value they find. */
-  private final boolean isFrugal;
+  private final boolean prefersCas;
 
   /** Whether some choice was left out. */
-  private boolean leftOut;
+  private boolean hasPruned;
 
   /** The choices that the search tries first. */
   enum Style {
@@ -50,39 +51,43 @@ final class ChoiceOrder {
 
   ChoiceOrder(SearchMoves moves, BacktrackStack branches, Style style) {
     this.calls = moves.calls();
-    this.steps = moves.steps();
+    this.transitions = moves.transitions();
     this.moves = moves;
     open = moves.open();
     this.branches = branches;
     this.style = style;
-    distance = new int[steps instanceof RegisterTransitions values ? values.values() : 0];
-    isFrugal = style == Style.IN_TIME && steps instanceof RegisterTransitions;
+    distance =
+        new int[transitions instanceof RegisterTransitions register ? register.valueCount() : 0];
+    prefersCas = style == Style.IN_TIME && transitions instanceof RegisterTransitions;
   }
 
-  boolean hasLeftOut() {
-    return leftOut;
+  boolean hasPruned() {
+    return hasPruned;
   }
 
   /**
    * Offers all choices before the return of a call.
    *
-   * @param position of the return
+   * @param position the position of the return
    */
   void offer(long[] configuration, int position) {
     int call = calls.events()[position] >> 1;
-    goal = style == Style.AS_FOUND ? wanted(configuration, position) : found(calls.kind()[call]);
-    isMeasured = false;
-    boolean returns = moves.mayReturn(configuration);
-    boolean returnsFirst = isFrugal ? !isWorthDoing(configuration) : returnsFirst();
-    if (returns && returnsFirst) {
+    goal =
+        style == Style.AS_FOUND
+            ? nextNeededValue(configuration, position)
+            : expected(calls.kind()[call]);
+    hasDistances = false;
+    boolean mayReturn = moves.mayReturn(configuration);
+    boolean returnsFirst = prefersCas ? !isWorthDoing(configuration) : returnsFirst();
+    if (mayReturn && returnsFirst) {
       branches.offer(0, BacktrackStack.RETURN);
     }
-    if (isFrugal) {
+    if (prefersCas) {
       offerSwaps(configuration);
     }
     offerOpen(configuration, true);
     offerCrashed(configuration, true);
-    if (returns && !returnsFirst) {
+    if (mayReturn && !returnsFirst) {
       branches.offer(0, BacktrackStack.RETURN);
     }
     offerOpen(configuration, false);
@@ -90,55 +95,55 @@ final class ChoiceOrder {
   }
 
   private boolean returnsFirst() {
-    return style == Style.AS_FOUND && !leads(open.kind(0));
+    return style == Style.AS_FOUND && !writesGoal(open.kind(0));
   }
 
   /**
-   * Whether to do the write that is about to return: a call needs its value, and another write can
-   * bring back the present one.
+   * Whether to linearize the write that is about to return: a call needs its value, and another
+   * write can restore the current value.
    */
   private boolean isWorthDoing(long[] configuration) {
     boolean isNeeded = false;
-    boolean returns = false;
+    boolean isRestorable = false;
     for (int i = 0; i < open.size(); i++) {
-      if (moves.isLeft(configuration, i)) {
+      if (moves.isPending(configuration, i)) {
         int kind = open.kind(i);
-        isNeeded |= found(kind) == left(open.kind(0));
-        returns |= i > 0 && isWrite(kind) && left(kind) == SearchMoves.state(configuration);
+        isNeeded |= expected(kind) == written(open.kind(0));
+        isRestorable |= i > 0 && isWrite(kind) && written(kind) == SearchMoves.state(configuration);
       }
     }
-    return isNeeded && returns;
+    return isNeeded && isRestorable;
   }
 
-  private int found(int kind) {
-    return steps instanceof RegisterTransitions values ? values.found(kind) : ANY;
+  private int expected(int kind) {
+    return transitions instanceof RegisterTransitions register ? register.expected(kind) : ANY;
   }
 
-  private int left(int kind) {
-    return steps instanceof RegisterTransitions values ? values.left(kind) : ANY;
+  private int written(int kind) {
+    return transitions instanceof RegisterTransitions register ? register.written(kind) : ANY;
   }
 
   private boolean isWrite(int kind) {
-    return found(kind) == ANY && left(kind) != ANY;
+    return expected(kind) == ANY && written(kind) != ANY;
   }
 
   /**
    * The next value that a call must find and that is not there now, looking only a few events
    * ahead.
    */
-  private int wanted(long[] configuration, int position) {
-    if (!(steps instanceof RegisterTransitions)) {
+  private int nextNeededValue(long[] configuration, int position) {
+    if (!(transitions instanceof RegisterTransitions)) {
       return ANY;
     }
-    int end = Math.min(calls.events().length, position + LOOK_AHEAD);
+    int end = Math.min(calls.events().length, position + LOOKAHEAD_EVENTS);
     for (int at = position; at < end; at++) {
       int call = calls.events()[at] >> 1;
-      int found = found(calls.kind()[call]);
+      int expected = expected(calls.kind()[call]);
       if ((calls.events()[at] & 1) == 1
-          && found != ANY
-          && found != SearchMoves.state(configuration)
+          && expected != ANY
+          && expected != SearchMoves.state(configuration)
           && !isSettled(configuration, call)) {
-        return found;
+        return expected;
       }
     }
     return ANY;
@@ -153,7 +158,7 @@ final class ChoiceOrder {
   private void offerSwaps(long[] configuration) {
     for (int i = 0; i < open.size(); i++) {
       int kind = open.kind(i);
-      if (found(kind) == SearchMoves.state(configuration)
+      if (expected(kind) == SearchMoves.state(configuration)
           && !moves.isEager(kind)
           && moves.isNext(configuration, i)) {
         branches.offer(kind, i);
@@ -167,13 +172,13 @@ final class ChoiceOrder {
   private void offerOpen(long[] configuration, boolean direct) {
     for (int i = 0; i < open.size(); i++) {
       int kind = open.kind(i);
-      boolean leads = leads(kind) || (i == 0 && goal == ANY);
-      boolean isOffered = isFrugal && found(kind) != ANY;
-      if (leads == direct
+      boolean writesGoal = writesGoal(kind) || (i == 0 && goal == ANY);
+      boolean isOffered = prefersCas && expected(kind) != ANY;
+      if (writesGoal == direct
           && !isOffered
           && !moves.isEager(kind)
           && moves.isNext(configuration, i)
-          && steps.step(SearchMoves.state(configuration), kind) != StateTransitions.ILLEGAL) {
+          && transitions.step(SearchMoves.state(configuration), kind) != StateTransitions.ILLEGAL) {
         branches.offer(kind, i);
       }
     }
@@ -184,21 +189,21 @@ final class ChoiceOrder {
     CrashedCalls crashed = moves.crashed();
     for (int i = 0; i < crashed.worthTrying(); i++) {
       int kind = crashed.worthTrying(i);
-      if (leads(kind) == direct
-          && steps.step(SearchMoves.state(configuration), kind) != StateTransitions.ILLEGAL
+      if (writesGoal(kind) == direct
+          && transitions.step(SearchMoves.state(configuration), kind) != StateTransitions.ILLEGAL
           && moves.isNextCrashed(configuration, kind)) {
         if (isNearer(SearchMoves.state(configuration), kind)) {
           branches.offer(kind, BacktrackStack.CRASHED);
         } else {
-          leftOut = true;
+          hasPruned = true;
         }
       }
     }
   }
 
   /** Whether a call of this kind leaves the value that the search needs. */
-  private boolean leads(int kind) {
-    return goal != ANY && left(kind) == goal;
+  private boolean writesGoal(int kind) {
+    return goal != ANY && written(kind) == goal;
   }
 
   /**
@@ -207,26 +212,26 @@ final class ChoiceOrder {
    */
   private boolean isNearer(int state, int kind) {
     if (goal == ANY) {
-      return !(steps instanceof RegisterTransitions);
+      return !(transitions instanceof RegisterTransitions);
     }
-    if (!isMeasured) {
-      measure(moves.crashed());
-      isMeasured = true;
+    if (!hasDistances) {
+      computeDistances(moves.crashed());
+      hasDistances = true;
     }
-    return distance[left(kind)] < distance[state];
+    return distance[written(kind)] < distance[state];
   }
 
-  private void measure(CrashedCalls crashed) {
-    Arrays.fill(distance, FAR);
+  private void computeDistances(CrashedCalls crashed) {
+    Arrays.fill(distance, UNREACHABLE);
     distance[goal] = 0;
     for (boolean more = true; more; ) {
       more = false;
       for (int i = 0; i < crashed.worthTrying(); i++) {
         int kind = crashed.worthTrying(i);
-        int found = found(kind);
-        int rest = distance[left(kind)];
-        if (found != ANY && rest != FAR && rest + 1 < distance[found]) {
-          distance[found] = rest + 1;
+        int expected = expected(kind);
+        int rest = distance[written(kind)];
+        if (expected != ANY && rest != UNREACHABLE && rest + 1 < distance[expected]) {
+          distance[expected] = rest + 1;
           more = true;
         }
       }

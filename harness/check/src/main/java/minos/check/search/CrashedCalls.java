@@ -14,11 +14,11 @@ import minos.history.Indices;
  * its bits are set, so that configurations that differ only in it become equal.
  */
 final class CrashedCalls {
-  private final boolean leavesOut;
+  private final boolean prunes;
   private final int[] bitOf;
   private final int[] callOf;
   private final int[] firstBit;
-  private final int[] invoked;
+  private final int[] invokedByKind;
 
   /** Kinds that have bits, in order of their last use. */
   private final int[] retiring;
@@ -27,28 +27,28 @@ final class CrashedCalls {
   private final long[] retired;
   private final int[] active;
   private final int[] worthTrying;
-  private final int[] chosenIn;
-  private final int[] wantedIn;
+  private final int[] chosenInRound;
+  private final int[] wantedInRound;
   private int retiredKinds;
   private int activeKinds;
-  private int worth;
+  private int candidateCount;
   private int round;
 
   /**
-   * Creates the list; without further knowledge, every call may be useful until the end.
+   * Assigns a bit to each call; without further knowledge, every call may be useful until the end.
    *
-   * @param leavesOut whether calls that cannot help are left out
-   * @param goesOn whether unknown later calls may need any of them
+   * @param prunes whether calls that cannot help are pruned
+   * @param hasLaterCalls whether more calls will follow, which may need any of these calls
    */
-  CrashedCalls(Calls calls, StateTransitions steps, boolean leavesOut, boolean goesOn) {
+  CrashedCalls(Calls calls, StateTransitions transitions, boolean prunes, boolean hasLaterCalls) {
     int kinds = calls.kinds();
-    this.leavesOut = leavesOut;
-    int[] lastUse = lastUse(calls, steps, leavesOut && !goesOn);
+    this.prunes = prunes;
+    int[] lastUse = lastUse(calls, transitions, prunes && !hasLaterCalls);
     bitOf = new int[calls.size()];
     IntPredicate mayHelp =
         call ->
             calls.isCrashed(call)
-                && !steps.onlyReads(calls.kind()[call])
+                && !transitions.onlyReads(calls.kind()[call])
                 && calls.invoked()[call] < lastUse[calls.kind()[call]];
     Indices.Groups byKind =
         Indices.grouped(calls.size(), kinds, call -> mayHelp.test(call) ? calls.kind()[call] : -1);
@@ -58,25 +58,26 @@ final class CrashedCalls {
     for (int bit = 0; bit < callOf.length; bit++) {
       bitOf[callOf[bit]] = bit;
     }
-    invoked = new int[kinds];
+    invokedByKind = new int[kinds];
     active = new int[kinds];
     worthTrying = new int[kinds];
-    chosenIn = new int[kinds];
-    wantedIn = new int[steps instanceof RegisterTransitions values ? values.values() : 0];
+    chosenInRound = new int[kinds];
+    wantedInRound =
+        new int[transitions instanceof RegisterTransitions register ? register.valueCount() : 0];
     retiresAt = lastUse;
     int[] withBits = Indices.where(kinds, kind -> firstBit[kind] < firstBit[kind + 1]);
     retiring = Indices.sorted(withBits, kind -> lastUse[kind]);
     retired = new long[(callOf.length + 63) >> 6];
   }
 
-  private static int[] lastUse(Calls calls, StateTransitions steps, boolean ends) {
+  private static int[] lastUse(Calls calls, StateTransitions transitions, boolean mayRetire) {
     int[] lastUse = new int[calls.kinds()];
     Arrays.fill(lastUse, Calls.NEVER);
-    if (ends && steps instanceof RegisterTransitions values) {
-      int[] needed = values.lastNeeded(calls);
+    if (mayRetire && transitions instanceof RegisterTransitions register) {
+      int[] needed = register.lastNeeded(calls);
       for (int kind = 0; kind < lastUse.length; kind++) {
-        int left = values.left(kind);
-        lastUse[kind] = left == RegisterTransitions.ANY ? -1 : needed[left];
+        int written = register.written(kind);
+        lastUse[kind] = written == RegisterTransitions.ANY ? -1 : needed[written];
       }
     }
     return lastUse;
@@ -89,7 +90,7 @@ final class CrashedCalls {
 
   /** The call of a kind that was invoked last. */
   int latest(int kind) {
-    return callOf[firstBit[kind] + invoked[kind] - 1];
+    return callOf[firstBit[kind] + invokedByKind[kind] - 1];
   }
 
   /** The bit that stands for a call; -1 if there is none. */
@@ -102,7 +103,7 @@ final class CrashedCalls {
   }
 
   void invoke(int call, int kind) {
-    if (bitOf[call] >= 0 && invoked[kind]++ == 0) {
+    if (bitOf[call] >= 0 && invokedByKind[kind]++ == 0) {
       active[activeKinds++] = kind;
     }
   }
@@ -130,7 +131,7 @@ final class CrashedCalls {
 
   /** Undoes the invocation of a call. */
   void undoCrashedCall(int call, int kind) {
-    if (bitOf[call] >= 0 && --invoked[kind] == 0) {
+    if (bitOf[call] >= 0 && --invokedByKind[kind] == 0) {
       int kept = 0;
       for (int i = 0; i < activeKinds; i++) {
         if (active[i] != kind) {
@@ -142,13 +143,13 @@ final class CrashedCalls {
   }
 
   /** Undoes retirements that were for later events. */
-  void retreat(int rank) {
+  void rewind(int rank) {
     while (retiredKinds > 0 && retiresAt[retiring[retiredKinds - 1]] >= rank) {
       int kind = retiring[--retiredKinds];
       for (int bit = firstBit[kind]; bit < firstBit[kind + 1]; bit++) {
         retired[bit >> 6] &= ~(1L << bit);
       }
-      if (invoked[kind] > 0) {
+      if (invokedByKind[kind] > 0) {
         active[activeKinds++] = kind;
       }
     }
@@ -165,25 +166,25 @@ final class CrashedCalls {
    * Chooses the kinds worth trying before the next return: those that write a value that an open
    * call must find, or that a kind already chosen must find.
    */
-  void choose(StateTransitions steps, OpenCalls open) {
-    worth = 0;
-    if (!leavesOut || !(steps instanceof RegisterTransitions values)) {
+  void selectCandidates(StateTransitions transitions, OpenCalls open) {
+    candidateCount = 0;
+    if (!prunes || !(transitions instanceof RegisterTransitions register)) {
       System.arraycopy(active, 0, worthTrying, 0, activeKinds);
-      worth = activeKinds;
+      candidateCount = activeKinds;
       return;
     }
     round++;
     for (int i = 0; i < open.size(); i++) {
-      want(values.found(open.kind(i)));
+      want(register.expected(open.kind(i)));
     }
     for (boolean more = true; more; ) {
       more = false;
       for (int i = 0; i < activeKinds; i++) {
         int kind = active[i];
-        if (wantedIn[values.left(kind)] == round && chosenIn[kind] != round) {
-          chosenIn[kind] = round;
-          worthTrying[worth++] = kind;
-          want(values.found(kind));
+        if (wantedInRound[register.written(kind)] == round && chosenInRound[kind] != round) {
+          chosenInRound[kind] = round;
+          worthTrying[candidateCount++] = kind;
+          want(register.expected(kind));
           more = true;
         }
       }
@@ -192,7 +193,7 @@ final class CrashedCalls {
 
   private void want(int value) {
     if (value != RegisterTransitions.ANY) {
-      wantedIn[value] = round;
+      wantedInRound[value] = round;
     }
   }
 
@@ -206,7 +207,7 @@ final class CrashedCalls {
   }
 
   int worthTrying() {
-    return worth;
+    return candidateCount;
   }
 
   int worthTrying(int i) {
@@ -214,8 +215,8 @@ final class CrashedCalls {
   }
 
   /** The next bit of this kind that the configuration has not used; -1 if there is none. */
-  int unused(int kind, long[] configuration, int base) {
-    int end = firstBit[kind] + invoked[kind];
+  int nextUnusedBit(int kind, long[] configuration, int base) {
+    int end = firstBit[kind] + invokedByKind[kind];
     for (int bit = firstBit[kind]; bit < end; bit++) {
       if ((configuration[base + (bit >> 6)] & (1L << bit)) == 0) {
         return bit;

@@ -14,10 +14,10 @@ import minos.check.calls.StateTransitions;
  * first event that no order explains.
  */
 final class FrontierSearch {
-  static final int POSSIBLE_MAX = 20;
+  static final int REPORTED_STATES_MAX = 20;
 
   private final Calls calls;
-  private final StateTransitions steps;
+  private final StateTransitions transitions;
   private final SearchBudget budget;
   private final SearchMoves moves;
   private final long[] current;
@@ -28,68 +28,71 @@ final class FrontierSearch {
   private SearchConfigurationSet next;
 
   /** The number of configurations that the search may still examine. */
-  private long left = Long.MAX_VALUE;
+  private long remainingConfigurations = Long.MAX_VALUE;
 
   private FrontierSearch(SearchBudget budget, SearchMoves moves) {
     this.calls = moves.calls();
-    this.steps = moves.steps();
+    this.transitions = moves.transitions();
     this.budget = budget;
     this.moves = moves;
     current = moves.initial();
     successor = new long[current.length];
-    seen = moves.configurations();
-    frontier = moves.configurations();
-    next = moves.configurations();
+    seen = moves.newConfigurationSet();
+    frontier = moves.newConfigurationSet();
+    next = moves.newConfigurationSet();
   }
 
   /**
    * Searches from these states to the end of the history.
    *
-   * @param most configurations to look at
+   * @param maxConfigurations the maximum number of configurations to examine
    */
   static SearchResult search(
       Calls calls,
-      StateTransitions steps,
+      StateTransitions transitions,
       SearchBudget budget,
       SearchOptimizations reductions,
       List<ResumeState> starts,
-      long most) {
+      long maxConfigurations) {
     FrontierSearch search =
-        new FrontierSearch(budget, new SearchMoves(calls, steps, null, reductions));
-    search.left = most;
-    return search.follow(starts);
+        new FrontierSearch(budget, new SearchMoves(calls, transitions, null, reductions));
+    search.remainingConfigurations = maxConfigurations;
+    return search.searchFrom(starts);
   }
 
   /**
    * Returns an order that explains all calls; empty if there is none, or if time or memory ran out.
    */
-  static Optional<int[]> order(Calls calls, StateTransitions steps, SearchBudget budget) {
+  static Optional<int[]> order(Calls calls, StateTransitions transitions, SearchBudget budget) {
     FrontierSearch search =
         new FrontierSearch(
-            budget, new SearchMoves(calls, steps, new SearchPaths(), SearchOptimizations.ALL));
-    if (!(search.follow(List.of(ResumeState.idle(steps.initial())))
-        instanceof SearchResult.Explained)) {
+            budget,
+            new SearchMoves(calls, transitions, new SearchPaths(), SearchOptimizations.ALL));
+    if (!(search.searchFrom(List.of(ResumeState.idle(transitions.initial())))
+        instanceof SearchResult.Linearizable)) {
       return Optional.empty();
     }
     return search.frontier.stream().findFirst().map(search.moves::order);
   }
 
   /**
+   * Finds all states that are possible after the last event.
+   *
    * @param starts configurations that are possible before the first event
    */
-  static SegmentSearchResult onward(
-      Calls calls, StateTransitions steps, SearchBudget budget, List<ResumeState> starts) {
-    SearchMoves moves = new SearchMoves(calls, steps, null, SearchOptimizations.ALL, true);
+  static SegmentSearchResult searchSegment(
+      Calls calls, StateTransitions transitions, SearchBudget budget, List<ResumeState> starts) {
+    SearchMoves moves = new SearchMoves(calls, transitions, null, SearchOptimizations.ALL, true);
     FrontierSearch search = new FrontierSearch(budget, moves);
-    SearchResult finding = search.follow(starts);
+    SearchResult result = search.searchFrom(starts);
     return new SegmentSearchResult(
-        finding, search.frontier.stream().map(new SearchResumption(moves)::stateOf).toList());
+        result, search.frontier.stream().map(new SearchResumption(moves)::stateOf).toList());
   }
 
-  /** See {@link LinearizationSearch#narrowest}. */
-  static Optional<LinearizationSearch.Cut> narrowest(
-      Calls calls, StateTransitions steps, SearchBudget budget, int first, int last) {
-    SearchMoves moves = new SearchMoves(calls, steps, null, SearchOptimizations.ALL);
+  /** See {@link LinearizationSearch#narrowestCut}. */
+  static Optional<LinearizationSearch.Cut> narrowestCut(
+      Calls calls, StateTransitions transitions, SearchBudget budget, int first, int last) {
+    SearchMoves moves = new SearchMoves(calls, transitions, null, SearchOptimizations.ALL);
     FrontierSearch search = new FrontierSearch(budget, moves);
     search.frontier.add(moves.initial());
     LinearizationSearch.Cut best = null;
@@ -104,8 +107,8 @@ final class FrontierSearch {
       }
       int event = calls.events()[at];
       if ((event & 1) == 0) {
-        moves.begin(event >> 1);
-      } else if (at < last && !search.judgeReturn(event >> 1)) {
+        moves.invoke(event >> 1);
+      } else if (at < last && !search.advanceOverReturn(event >> 1)) {
         break;
       }
     }
@@ -113,23 +116,28 @@ final class FrontierSearch {
   }
 
   /**
-   * Follows everything that one configuration leads to over a few events.
+   * Explores all successors of one configuration over a few events.
    *
-   * @param moves at the return where the configuration stands; afterwards at the window's position
+   * @param moves positioned at the configuration's return; afterwards at the window's position
    * @param from position of that return
    * @param to position after the last event
-   * @param most configurations to look at
+   * @param maxConfigurations the maximum number of configurations to examine
    */
   static Window window(
-      SearchBudget budget, SearchMoves moves, long[] start, int from, int to, long most) {
+      SearchBudget budget,
+      SearchMoves moves,
+      long[] start,
+      int from,
+      int to,
+      long maxConfigurations) {
     FrontierSearch search = new FrontierSearch(budget, moves);
-    search.left = most;
+    search.remainingConfigurations = maxConfigurations;
     search.frontier.add(start);
     for (int at = from; at < to; at++) {
       int event = moves.calls().events()[at];
       if ((event & 1) == 0) {
-        moves.begin(event >> 1);
-      } else if (!search.judgeReturn(event >> 1)) {
+        moves.invoke(event >> 1);
+      } else if (!search.advanceOverReturn(event >> 1)) {
         return new Window(at, Optional.empty(), true);
       } else if (search.frontier.size() == 0) {
         return new Window(at + 1, Optional.empty(), false);
@@ -142,15 +150,14 @@ final class FrontierSearch {
   /**
    * The result of a search over a few events.
    *
-   * @param position after the last event that was looked at
-   * @param end the configuration behind them that has used the fewest calls; empty if none was
-   *     found
-   * @param isCut whether there were too many configurations to look at
+   * @param position the position after the last examined event
+   * @param end the final configuration that has used the fewest calls; empty if none was found
+   * @param hitLimit whether there were too many configurations to examine
    */
   @SuppressWarnings("ArrayRecordComponent") // never compared
-  record Window(int position, Optional<long[]> end, boolean isCut) {}
+  record Window(int position, Optional<long[]> end, boolean hitLimit) {}
 
-  private SearchResult follow(List<ResumeState> starts) {
+  private SearchResult searchFrom(List<ResumeState> starts) {
     for (ResumeState start : starts) {
       new SearchResumption(moves).configurationsOf(start).forEach(frontier::add);
     }
@@ -159,11 +166,11 @@ final class FrontierSearch {
     for (int event : calls.events()) {
       int call = event >> 1;
       if ((event & 1) == 0) {
-        moves.begin(call);
+        moves.invoke(call);
         continue;
       }
       forgetOldStates();
-      if (!judgeReturn(call)) {
+      if (!advanceOverReturn(call)) {
         return new SearchResult.Exhausted(call, returned);
       }
       if (frontier.size() == 0) {
@@ -171,28 +178,28 @@ final class FrontierSearch {
       }
       returned++;
     }
-    return new SearchResult.Explained();
+    return new SearchResult.Linearizable();
   }
 
   /** With timeouts, a user's model passes through millions of states, of which few come again. */
   private void forgetOldStates() {
-    if (steps.isOpaque() && budget.isCrowdedBy(steps.bytes())) {
+    if (transitions.isOpaque() && budget.isCacheTooLarge(transitions.bytes())) {
       BitSet live = new BitSet();
       frontier.stream().forEach(configuration -> live.set(SearchMoves.state(configuration)));
-      steps.retainOnly(live);
+      transitions.retainOnly(live);
     }
   }
 
   /** Advances the frontier over the return of a call; false if time or memory ran out. */
-  private boolean judgeReturn(int call) {
-    moves.prepare(call);
+  private boolean advanceOverReturn(int call) {
+    moves.prepareReturn(call);
     next.clear();
     seen.clear();
     for (int entry = 0; entry < frontier.end(); entry++) {
-      if (frontier.has(entry)) {
+      if (frontier.isLive(entry)) {
         frontier.copyTo(entry, current);
         moves.normalize(current);
-        reach(current, moves.mayReturn(current));
+        addConfiguration(current, moves.mayReturn(current));
         if (!spend()) {
           return false;
         }
@@ -216,11 +223,11 @@ final class FrontierSearch {
     for (int used = 0; used < toTry.size(); used++) {
       ArrayDeque<Integer> level = toTry.get(used);
       for (Integer entry = level.pollLast(); entry != null; entry = level.pollLast()) {
-        if (seen.has(entry)) {
+        if (seen.isLive(entry)) {
           seen.copyTo(entry, current);
           advanceByOpenCalls();
           advanceByCrashedCalls();
-          if (!spend() || !budget.fits(bytes())) {
+          if (!spend() || !budget.checkMemory(bytes())) {
             toTry.clear();
             return false;
           }
@@ -231,7 +238,7 @@ final class FrontierSearch {
   }
 
   private boolean spend() {
-    return left-- > 0 && budget.spend();
+    return remainingConfigurations-- > 0 && budget.spend();
   }
 
   private long bytes() {
@@ -243,29 +250,29 @@ final class FrontierSearch {
     for (int i = 0; i < open.size(); i++) {
       int kind = open.kind(i);
       if (!moves.isEager(kind) && moves.isNext(current, i)) {
-        int state = steps.step(SearchMoves.state(current), kind);
+        int state = transitions.step(SearchMoves.state(current), kind);
         if (state != StateTransitions.ILLEGAL) {
           System.arraycopy(current, 0, successor, 0, current.length);
-          moves.take(successor, i, state);
-          reach(successor, i == 0 || settles());
+          moves.linearize(successor, i, state);
+          addConfiguration(successor, i == 0 || enablesReturn());
         }
       }
     }
   }
 
   /** Whether the call may return after the last step, but not before it. */
-  private boolean settles() {
+  private boolean enablesReturn() {
     return moves.mayReturn(successor) && !moves.mayReturn(current);
   }
 
   private void advanceByCrashedCalls() {
     for (int i = 0; i < moves.crashed().worthTrying(); i++) {
       int kind = moves.crashed().worthTrying(i);
-      int state = steps.step(SearchMoves.state(current), kind);
+      int state = transitions.step(SearchMoves.state(current), kind);
       if (state != StateTransitions.ILLEGAL && moves.isNextCrashed(current, kind)) {
         System.arraycopy(current, 0, successor, 0, current.length);
-        moves.takeCrashed(successor, kind, state);
-        reach(successor, settles());
+        moves.linearizeCrashed(successor, kind, state);
+        addConfiguration(successor, enablesReturn());
       }
     }
   }
@@ -275,9 +282,9 @@ final class FrontierSearch {
    *
    * @param isReady whether the call may return now and could not before the last step
    */
-  private void reach(long[] configuration, boolean isReady) {
-    boolean more = !moves.mayReturn(configuration) || moves.mayStillBeDone(configuration);
-    int entry = more ? seen.add(configuration) : -1;
+  private void addConfiguration(long[] configuration, boolean isReady) {
+    boolean needsExpansion = !moves.mayReturn(configuration) || moves.mayStillBeDone(configuration);
+    int entry = needsExpansion ? seen.add(configuration) : -1;
     if (entry >= 0) {
       int used = moves.useCount(configuration);
       while (toTry.size() <= used) {
@@ -286,7 +293,7 @@ final class FrontierSearch {
       toTry.get(used).addLast(entry);
     }
     if (isReady) {
-      moves.settle(configuration);
+      moves.applyReturn(configuration);
       next.add(configuration);
     }
   }
@@ -294,10 +301,10 @@ final class FrontierSearch {
   private List<String> possibleStates() {
     BitSet states = new BitSet();
     for (int entry = 0; entry < seen.end(); entry++) {
-      if (seen.has(entry)) {
+      if (seen.isLive(entry)) {
         states.set(seen.state(entry));
       }
     }
-    return states.stream().limit(POSSIBLE_MAX).mapToObj(steps::describe).toList();
+    return states.stream().limit(REPORTED_STATES_MAX).mapToObj(transitions::describe).toList();
   }
 }

@@ -14,41 +14,40 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Searches depth-first for one order that explains all calls; {@link ChoiceOrder} says which
- * choices come first. Configurations that led nowhere, or are dominated by such, are not tried
- * again.
+ * choices come first. Dead ends, and configurations dominated by them, are not tried again.
  *
- * <p>A wrong choice often shows only hundreds of events later, after many others that do not
- * matter. Trying all of these in turn would take forever. So a search that makes no progress goes
- * back a few events and follows everything that is possible from there, until it is past the place.
- * If nothing gets past it, {@link SingleValueRefutation} may show why.
+ * <p>A wrong choice often shows only hundreds of events later, after many irrelevant choices.
+ * Trying all of these in turn would take forever. So a stuck search goes back a few events and
+ * explores all configurations from there, until it is past the obstacle. If none gets past, {@link
+ * SingleValueRefutation} may show why.
  *
- * <p>It gives up after a while, since it may look at far more configurations than {@link
+ * <p>The search gives up after a while, since it may examine far more configurations than {@link
  * FrontierSearch}.
  */
 final class GoalDirectedSearch {
   private static final int TRIALS_MIN = 20_000;
-  private static final int TRIALS_A_CALL = 20;
+  private static final int TRIALS_PER_CALL = 20;
 
   /** A refutation looks at this many times as many events as the search went back. */
-  private static final int REFUTATION = 4;
+  private static final int REFUTATION_WINDOW_FACTOR = 4;
 
-  /** Limit for a search past the place where it is stuck; doubles each time it is not enough. */
+  /** The limit of a breadth-first search past an obstacle; doubles each time it is not enough. */
   private static final long WINDOW_CONFIGURATIONS = 100_000;
 
   /** Once the search has been stuck, it tries another choice first at one in this many returns. */
-  private static final int REORDERED = 8;
+  private static final int SHUFFLE_ONE_IN = 8;
 
   private final Calls calls;
   private final StateTransitions steps;
   private final SearchBudget budget;
   private final SearchMoves moves;
-  private final Patience patience;
+  private final StallLimits stallLimits;
   private final OpenCalls open;
   private final long[] current;
   private final SearchConfigurationSet seen;
   private final BacktrackStack branches;
-  private final @Nullable ValueReachabilityCheck sources;
-  private final ChoiceOrder order;
+  private final @Nullable ValueReachabilityCheck reachability;
+  private final ChoiceOrder choiceOrder;
   private final SplittableRandom random = new SplittableRandom(1);
   private int position;
 
@@ -56,45 +55,47 @@ final class GoalDirectedSearch {
   private int furthest = -1;
 
   /** The states that were possible before the return at {@link #furthest}. */
-  private final BitSet statesThere = new BitSet();
+  private final BitSet statesAtFurthest = new BitSet();
 
   /** Whether the history begins in the model's initial state. */
-  private boolean isWhole = true;
+  private boolean isWholeHistory = true;
 
   /** How often the search was stuck and continued elsewhere. */
   private int jumps;
 
   /**
-   * Whether something was left out that an explanation, or the list of possible states, may need.
+   * Whether the search pruned something that a legal order, or the list of possible states, may
+   * need.
    */
-  private boolean cut;
+  private boolean hasPruned;
 
   /**
    * When the search counts as stuck.
    *
-   * @param steps without progress
-   * @param events to go back then, at least; half as many are searched beyond the place
+   * @param steps the number of steps without progress
+   * @param events the minimum number of events to go back then; half as many are searched beyond
+   *     the obstacle
    */
-  record Patience(int steps, int events) {
-    static final Patience USUAL = new Patience(2_000, 64);
+  record StallLimits(int steps, int events) {
+    static final StallLimits DEFAULT = new StallLimits(2_000, 64);
   }
 
   private GoalDirectedSearch(
-      SearchBudget budget, Style style, SearchMoves moves, long[] start, Patience patience) {
-    this.patience = patience;
+      SearchBudget budget, Style style, SearchMoves moves, long[] start, StallLimits stallLimits) {
+    this.stallLimits = stallLimits;
     this.calls = moves.calls();
-    this.steps = moves.steps();
+    this.steps = moves.transitions();
     this.budget = budget;
     this.moves = moves;
     open = moves.open();
     current = start;
-    seen = moves.configurations();
+    seen = moves.newConfigurationSet();
     branches = new BacktrackStack(current.length);
-    sources =
+    reachability =
         steps instanceof RegisterTransitions values
             ? new ValueReachabilityCheck(calls, values, moves)
             : null;
-    order = new ChoiceOrder(moves, branches, style);
+    choiceOrder = new ChoiceOrder(moves, branches, style);
   }
 
   /** Searches for an order; empty if the search gave up. */
@@ -104,13 +105,13 @@ final class GoalDirectedSearch {
       SearchBudget budget,
       Style style,
       SearchOptimizations reductions,
-      Patience patience) {
+      StallLimits stallLimits) {
     SearchMoves moves = new SearchMoves(calls, steps, null, reductions);
-    return new GoalDirectedSearch(budget, style, moves, moves.initial(), patience).run();
+    return new GoalDirectedSearch(budget, style, moves, moves.initial(), stallLimits).run();
   }
 
   /** Searches from each possible configuration until one leads to the end. */
-  static Optional<SearchResult> onward(
+  static Optional<SearchResult> searchFrom(
       Calls calls,
       StateTransitions steps,
       SearchBudget budget,
@@ -127,8 +128,8 @@ final class GoalDirectedSearch {
         SearchMoves moves = new SearchMoves(calls, steps, null, SearchOptimizations.ALL);
         long[] first = new SearchResumption(moves).configurationsOf(start).get(way);
         GoalDirectedSearch search =
-            new GoalDirectedSearch(budget, style, moves, first, Patience.USUAL);
-        search.isWhole = false;
+            new GoalDirectedSearch(budget, style, moves, first, StallLimits.DEFAULT);
+        search.isWholeHistory = false;
         Optional<SearchResult> found = search.run();
         if (found.orElse(null) instanceof SearchResult.Refused one) {
           refused.add(one);
@@ -148,26 +149,26 @@ final class GoalDirectedSearch {
       Calls calls, StateTransitions steps, SearchBudget budget, Style style) {
     SearchMoves moves = new SearchMoves(calls, steps, new SearchPaths(), SearchOptimizations.ALL);
     GoalDirectedSearch search =
-        new GoalDirectedSearch(budget, style, moves, moves.initial(), Patience.USUAL);
+        new GoalDirectedSearch(budget, style, moves, moves.initial(), StallLimits.DEFAULT);
     return search
         .run()
-        .filter(found -> found instanceof SearchResult.Explained)
+        .filter(found -> found instanceof SearchResult.Linearizable)
         .map(found -> search.moves.order(search.current));
   }
 
   private Optional<SearchResult> run() {
-    long trials = Math.max(TRIALS_MIN, (long) TRIALS_A_CALL * calls.size());
+    long trials = Math.max(TRIALS_MIN, (long) TRIALS_PER_CALL * calls.size());
     int best = furthest;
     int doublings = 0;
-    int idle = 0;
+    int stalledSteps = 0;
     advance();
     while (position < calls.events().length) {
       if (furthest > best) {
         best = furthest;
-        idle = 0;
+        stalledSteps = 0;
         doublings = 0;
-      } else if (idle++ > (long) patience.steps() << doublings) {
-        idle = 0;
+      } else if (stalledSteps++ > (long) stallLimits.steps() << doublings) {
+        stalledSteps = 0;
         Optional<SearchResult> refuted = jump(WINDOW_CONFIGURATIONS << doublings++);
         if (refuted.isPresent()) {
           return refuted;
@@ -176,45 +177,46 @@ final class GoalDirectedSearch {
         continue;
       }
       if (!backtrack()) {
-        return cut || order.hasLeftOut()
+        return hasPruned || choiceOrder.hasPruned()
             ? Optional.empty()
             : Optional.of(refused(possibleStates()));
       }
-      if (trials-- == 0 || !budget.spend() || !budget.fits(bytes())) {
+      if (trials-- == 0 || !budget.spend() || !budget.checkMemory(bytes())) {
         return Optional.empty();
       }
-      follow(branches.next());
+      applyChoice(branches.next());
       advance();
     }
-    return Optional.of(new SearchResult.Explained());
+    return Optional.of(new SearchResult.Linearizable());
   }
 
   /**
-   * Escapes from the place where the search is stuck: continues with a configuration behind it that
-   * {@link FrontierSearch} finds or, if that takes too long, with other choices at an earlier
-   * return. Returns a result if the next call to return has no explanation at all.
+   * Gets a stuck search moving: continues with a configuration past the obstacle that {@link
+   * FrontierSearch} finds or, if that takes too long, with other choices at an earlier return.
+   * Returns a result if the next call to return has no explanation at all.
    */
-  private Optional<SearchResult> jump(long most) {
-    cut = true;
+  private Optional<SearchResult> jump(long maxConfigurations) {
+    hasPruned = true;
     jumps++;
-    for (int back = patience.events(); ; back *= 2) {
-      returnTo(furthest - back);
+    for (int back = stallLimits.events(); ; back *= 2) {
+      backtrackTo(furthest - back);
       int from = position;
       FrontierSearch.Window window =
-          FrontierSearch.window(budget, moves, current, from, behind(furthest), most);
+          FrontierSearch.window(
+              budget, moves, current, from, windowEnd(furthest), maxConfigurations);
       position = window.position();
       if (window.end().isPresent()) {
         System.arraycopy(window.end().get(), 0, current, 0, current.length);
         return Optional.empty();
       }
-      if (!window.isCut() && position > furthest) {
+      if (!window.hitLimit() && position > furthest) {
         furthest = position - 1;
       }
       rewind(from);
-      if (isRefuted(furthest - REFUTATION * back)) {
+      if (isRefuted(furthest - REFUTATION_WINDOW_FACTOR * back)) {
         return Optional.of(refused(List.of()));
       }
-      if (window.isCut() || branches.size() == 1) {
+      if (window.hitLimit() || branches.size() == 1) {
         branches.pop();
         return Optional.empty();
       }
@@ -226,15 +228,15 @@ final class GoalDirectedSearch {
    * #furthest}.
    */
   private boolean isRefuted(int since) {
-    return isWhole
+    return isWholeHistory
         && steps instanceof RegisterTransitions values
         && SingleValueRefutation.refutes(
             calls, values, Math.max(0, since), calls.events()[furthest] >> 1, budget);
   }
 
   /** Returns the position of a return some events after the given one; the end if there is none. */
-  private int behind(int stuckAt) {
-    int to = Math.min(stuckAt + patience.events() / 2, calls.events().length);
+  private int windowEnd(int stuckAt) {
+    int to = Math.min(stuckAt + stallLimits.events() / 2, calls.events().length);
     while (to < calls.events().length && (calls.events()[to] & 1) == 0) {
       to++;
     }
@@ -242,7 +244,7 @@ final class GoalDirectedSearch {
   }
 
   /** Returns to the last configuration before a position, and forgets what was tried since. */
-  private void returnTo(int to) {
+  private void backtrackTo(int to) {
     while (branches.size() > 1 && branches.position() > to) {
       branches.pop();
     }
@@ -264,40 +266,40 @@ final class GoalDirectedSearch {
     for (; position < calls.events().length; position++) {
       int call = calls.events()[position] >> 1;
       if ((calls.events()[position] & 1) == 0) {
-        moves.begin(call);
+        moves.invoke(call);
         continue;
       }
-      moves.prepare(call);
+      moves.prepareReturn(call);
       moves.normalize(current);
       boolean mayReturn = moves.mayReturn(current);
-      boolean isLeft = mayReturn && moves.mayStillBeDone(current);
-      if (!mayReturn || (isLeft && moves.isNeeded())) {
-        choose(call);
+      boolean isPending = mayReturn && moves.mayStillBeDone(current);
+      if (!mayReturn || (isPending && moves.isNeeded())) {
+        pushChoices(call);
         return;
       }
-      cut |= isLeft;
-      moves.settle(current);
+      hasPruned |= isPending;
+      moves.applyReturn(current);
       open.removeFirst();
     }
   }
 
   /** Stores the choices at a return, unless the configuration was tried before or leads nowhere. */
-  private void choose(int call) {
+  private void pushChoices(int call) {
     if (position > furthest) {
       furthest = position;
-      statesThere.clear();
+      statesAtFurthest.clear();
     }
     if (position == furthest) {
-      statesThere.set(SearchMoves.state(current));
+      statesAtFurthest.set(SearchMoves.state(current));
     }
-    if (sources != null && !sources.suffice(current, calls.returned()[call])) {
-      cut = true;
+    if (reachability != null && !reachability.areAllReachable(current, calls.returned()[call])) {
+      hasPruned = true;
       return;
     }
     if (seen.addAt(current, position) >= 0) {
       branches.push(current, position);
-      order.offer(current, position);
-      if (jumps > 0 && random.nextInt(REORDERED) == 0) {
+      choiceOrder.offer(current, position);
+      if (jumps > 0 && random.nextInt(SHUFFLE_ONE_IN) == 0) {
         branches.swapFirst(random);
       }
     }
@@ -322,19 +324,19 @@ final class GoalDirectedSearch {
     position = Math.min(position, to);
   }
 
-  private void follow(long choice) {
+  private void applyChoice(long choice) {
     int kind = BacktrackStack.kind(choice);
-    int how = BacktrackStack.how(choice);
-    if (how == BacktrackStack.RETURN) {
-      moves.settle(current);
+    int move = BacktrackStack.move(choice);
+    if (move == BacktrackStack.RETURN) {
+      moves.applyReturn(current);
       open.removeFirst();
       position++;
     } else {
       int state = steps.step(SearchMoves.state(current), kind);
-      if (how == BacktrackStack.CRASHED) {
-        moves.takeCrashed(current, kind, state);
+      if (move == BacktrackStack.CRASHED) {
+        moves.linearizeCrashed(current, kind, state);
       } else {
-        moves.take(current, how, state);
+        moves.linearize(current, move, state);
       }
     }
   }
@@ -349,8 +351,8 @@ final class GoalDirectedSearch {
    * missing if the search left something out.
    */
   private List<String> possibleStates() {
-    return statesThere.stream()
-        .limit(FrontierSearch.POSSIBLE_MAX)
+    return statesAtFurthest.stream()
+        .limit(FrontierSearch.REPORTED_STATES_MAX)
         .mapToObj(steps::describe)
         .toList();
   }

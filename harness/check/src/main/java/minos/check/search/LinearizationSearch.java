@@ -7,56 +7,64 @@ import java.util.function.LongFunction;
 import minos.check.calls.Calls;
 import minos.check.calls.StateTransitions;
 import minos.check.search.ChoiceOrder.Style;
-import minos.check.search.GoalDirectedSearch.Patience;
+import minos.check.search.GoalDirectedSearch.StallLimits;
 
 /**
  * Searches for an order of the calls on one object that both its model and real time allow.
  *
- * <p>The search goes through the events in order. Calls that have returned are done, and calls that
- * are not invoked are not, so a configuration names only open calls. A call is put in order just in
- * time: when one must return, the sequences of open calls that end with it are tried (Lowe, Testing
- * for Linearizability, 2017). These reductions keep configurations few without changing the answer:
+ * <p>The search goes through the events in order. Calls that have returned are linearized ("done"),
+ * and calls not yet invoked are not, so a configuration names only open calls. Calls are linearized
+ * just in time: when a call must return, the search tries the sequences of open calls that end with
+ * it (Lowe, Testing for Linearizability, 2017). These reductions keep configurations few without
+ * changing the answer:
  *
  * <ul>
- *   <li>A read is done as soon as it is legal: from any later place in an order it can be moved
- *       here.
+ *   <li>A read is done as soon as it is legal, since it could be moved here from any later
+ *       position.
  *   <li>Calls of one kind are interchangeable: the first to return is done first.
  *   <li>Nobody reads the value of a write that comes just before another write, see {@link
  *       SearchMoves}.
- *   <li>It is better to have done more reads, and to have used fewer writes and calls of unknown
- *       outcome, see {@link SearchConfigurationSet}; those that no call needs are not tried, see
- *       {@link CrashedCalls}.
+ *   <li>A configuration dominates another if it has done more reads, and used fewer writes and
+ *       calls of unknown outcome, see {@link SearchConfigurationSet}. Calls of unknown outcome that
+ *       no call needs are not tried, see {@link CrashedCalls}.
  * </ul>
  *
  * <p>A depth-first search usually finds an order soon if there is one, see {@link
  * GoalDirectedSearch}. If it takes long, a breadth-first search follows all configurations, see
- * {@link FrontierSearch}. Short histories begin with the latter, as long as there are few
- * configurations. Models of the user get {@link BestFirstSearch} first.
+ * {@link FrontierSearch}. Short histories are searched breadth-first from the start, as long as
+ * there are few configurations. Models of the user get {@link BestFirstSearch} first.
  */
 public final class LinearizationSearch {
-  private static final int SHORT = 256;
-  private static final int GLANCE = 2_000;
+  private static final int SHORT_HISTORY_CALLS = 256;
+  private static final int QUICK_SEARCH_CONFIGURATIONS = 2_000;
 
   private LinearizationSearch() {}
 
   /** Searches with all reductions. */
-  public static SearchResult search(Calls calls, StateTransitions steps, SearchBudget budget) {
-    return search(calls, steps, budget, SearchOptimizations.ALL);
+  public static SearchResult search(
+      Calls calls, StateTransitions transitions, SearchBudget budget) {
+    return search(calls, transitions, budget, SearchOptimizations.ALL);
   }
 
   /** Searches with these reductions only. */
   public static SearchResult search(
-      Calls calls, StateTransitions steps, SearchBudget budget, SearchOptimizations reductions) {
-    List<ResumeState> starts = List.of(ResumeState.idle(steps.initial()));
-    if (steps.isOpaque() && reductions.depthFirst()) {
-      return bestFirst(calls, steps, budget, reductions, starts);
+      Calls calls,
+      StateTransitions transitions,
+      SearchBudget budget,
+      SearchOptimizations reductions) {
+    List<ResumeState> starts = List.of(ResumeState.idle(transitions.initial()));
+    if (transitions.isOpaque() && reductions.depthFirst()) {
+      return bestFirst(calls, transitions, budget, reductions, starts);
     }
-    return inTurn(
+    return tryStrategies(
         calls,
         reductions,
-        most -> FrontierSearch.search(calls, steps, budget, reductions, starts, most),
+        maxConfigurations ->
+            FrontierSearch.search(
+                calls, transitions, budget, reductions, starts, maxConfigurations),
         style ->
-            GoalDirectedSearch.search(calls, steps, budget, style, reductions, Patience.USUAL));
+            GoalDirectedSearch.search(
+                calls, transitions, budget, style, reductions, StallLimits.DEFAULT));
   }
 
   /**
@@ -66,70 +74,73 @@ public final class LinearizationSearch {
    * @param calls some may still be open after the last event; the order of their returns is known
    * @param starts states that are possible before the first event
    */
-  public static SegmentSearchResult onward(
-      Calls calls, StateTransitions steps, SearchBudget budget, List<ResumeState> starts) {
-    return FrontierSearch.onward(calls, steps, budget, starts);
+  public static SegmentSearchResult searchSegment(
+      Calls calls, StateTransitions transitions, SearchBudget budget, List<ResumeState> starts) {
+    return FrontierSearch.searchSegment(calls, transitions, budget, starts);
   }
 
   /**
    * Whether some order explains all calls, from one of the states that earlier calls may have left.
-   * Usually much faster than {@link #onward}, which finds all states that the calls may lead to.
+   * Usually much faster than {@link #searchSegment}, which finds all states that the calls may lead
+   * to.
    */
-  public static SearchResult last(
-      Calls calls, StateTransitions steps, SearchBudget budget, List<ResumeState> starts) {
+  public static SearchResult searchLastSegment(
+      Calls calls, StateTransitions transitions, SearchBudget budget, List<ResumeState> starts) {
     SearchOptimizations all = SearchOptimizations.ALL;
-    if (steps.isOpaque()) {
-      return bestFirst(calls, steps, budget, all, starts);
+    if (transitions.isOpaque()) {
+      return bestFirst(calls, transitions, budget, all, starts);
     }
-    return inTurn(
+    return tryStrategies(
         calls,
         all,
-        most -> FrontierSearch.search(calls, steps, budget, all, starts, most),
-        style -> GoalDirectedSearch.onward(calls, steps, budget, style, starts));
+        maxConfigurations ->
+            FrontierSearch.search(calls, transitions, budget, all, starts, maxConfigurations),
+        style -> GoalDirectedSearch.searchFrom(calls, transitions, budget, style, starts));
   }
 
   /**
-   * The breadth-first search needs less memory, but only the other gets to the call that is
-   * probably wrong.
+   * Falls back to the breadth-first search, which needs less memory. If both give up, only the
+   * best-first search has reached the call that is probably wrong.
    */
   private static SearchResult bestFirst(
       Calls calls,
-      StateTransitions steps,
+      StateTransitions transitions,
       SearchBudget budget,
       SearchOptimizations reductions,
       List<ResumeState> starts) {
     SearchResult first =
-        new BestFirstSearch(new SearchMoves(calls, steps, null, reductions), budget).from(starts);
+        new BestFirstSearch(new SearchMoves(calls, transitions, null, reductions), budget)
+            .searchFrom(starts);
     if (!(first instanceof SearchResult.Exhausted) || budget.timeIsUp()) {
       return first;
     }
     SearchResult second =
-        FrontierSearch.search(calls, steps, budget, reductions, starts, Long.MAX_VALUE);
+        FrontierSearch.search(calls, transitions, budget, reductions, starts, Long.MAX_VALUE);
     return second instanceof SearchResult.Exhausted ? first : second;
   }
 
   /**
-   * Among some positions of events, finds the one before which the fewest configurations are
-   * possible; empty if time or memory ran out.
+   * Finds the position in a range with the fewest possible configurations; empty if time or memory
+   * ran out.
    */
-  public static Optional<Cut> narrowest(
-      Calls calls, StateTransitions steps, SearchBudget budget, int first, int last) {
-    return FrontierSearch.narrowest(calls, steps, budget, first, last);
+  public static Optional<Cut> narrowestCut(
+      Calls calls, StateTransitions transitions, SearchBudget budget, int first, int last) {
+    return FrontierSearch.narrowestCut(calls, transitions, budget, first, last);
   }
 
-  /** All that the events before a position can lead to. */
+  /** All states that the events before a position can lead to. */
   public record Cut(int position, List<ResumeState> starts) {}
 
   /**
    * @param breadthFirst takes the number of configurations to look at
    */
-  private static SearchResult inTurn(
+  private static SearchResult tryStrategies(
       Calls calls,
       SearchOptimizations reductions,
       LongFunction<SearchResult> breadthFirst,
       Function<Style, Optional<SearchResult>> depthFirst) {
-    if (reductions.quickSearch() && calls.size() <= SHORT) {
-      SearchResult found = breadthFirst.apply(GLANCE);
+    if (reductions.quickSearch() && calls.size() <= SHORT_HISTORY_CALLS) {
+      SearchResult found = breadthFirst.apply(QUICK_SEARCH_CONFIGURATIONS);
       if (!(found instanceof SearchResult.Exhausted)) {
         return found;
       }
@@ -145,15 +156,15 @@ public final class LinearizationSearch {
 
   /**
    * Returns an order that explains all calls; empty if there is none, or if time or memory ran out.
-   * It has only those calls of unknown outcome that it needs. Calls of unknown outcome that explain
-   * nothing are not in it.
+   * The order contains only the calls of unknown outcome that it needs.
    */
-  public static Optional<int[]> order(Calls calls, StateTransitions steps, SearchBudget budget) {
+  public static Optional<int[]> order(
+      Calls calls, StateTransitions transitions, SearchBudget budget) {
     Optional<int[]> found =
-        steps.isOpaque()
-            ? BestFirstSearch.order(calls, steps, budget)
-            : GoalDirectedSearch.order(calls, steps, budget, Style.IN_TIME)
-                .or(() -> GoalDirectedSearch.order(calls, steps, budget, Style.AS_FOUND));
-    return found.or(() -> FrontierSearch.order(calls, steps, budget));
+        transitions.isOpaque()
+            ? BestFirstSearch.order(calls, transitions, budget)
+            : GoalDirectedSearch.order(calls, transitions, budget, Style.IN_TIME)
+                .or(() -> GoalDirectedSearch.order(calls, transitions, budget, Style.AS_FOUND));
+    return found.or(() -> FrontierSearch.order(calls, transitions, budget));
   }
 }

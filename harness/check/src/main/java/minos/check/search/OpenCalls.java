@@ -11,30 +11,32 @@ final class OpenCalls {
   private final int[] returned;
   private final int[] slotOf;
   private final int[] calls;
-  private final int[] twin;
+  private final int[] previousOfKind;
   private final int[] latestOfKind;
-  private final int[] latestIn;
-  private final long[] exact;
-  private final boolean[] changes;
+  private final int[] latestRound;
+  private final long[] exactMask;
+  private final boolean[] needsExactMatch;
   private int size;
   private int round;
-  private boolean twinsKnown;
+  private boolean areKindsLinked;
 
   /**
-   * @param changes for each kind, whether it matters if such a call is done: it is neither a read
-   *     nor a write
+   * Assigns a slot to each call.
+   *
+   * @param needsExactMatch for each kind, whether configurations must agree on having done such a
+   *     call, because it is neither a read nor a write
    */
-  OpenCalls(Calls all, boolean[] changes) {
-    this.changes = changes;
+  OpenCalls(Calls all, boolean[] needsExactMatch) {
+    this.needsExactMatch = needsExactMatch;
     kindOf = all.kind();
     returned = all.returned();
     slotOf = new int[all.size()];
     latestOfKind = new int[all.kinds()];
-    latestIn = new int[all.kinds()];
+    latestRound = new int[all.kinds()];
     int slots = assignSlots(all);
     calls = new int[slots];
-    twin = new int[slots];
-    exact = new long[(slots + 63) >> 6];
+    previousOfKind = new int[slots];
+    exactMask = new long[(slots + 63) >> 6];
   }
 
   private int assignSlots(Calls all) {
@@ -54,22 +56,22 @@ final class OpenCalls {
 
   /** The number of longs that contain a bit for each slot. */
   int words() {
-    return exact.length;
+    return exactMask.length;
   }
 
   /**
-   * Returns the bits of the slots of calls that are neither reads nor writes, such as a
-   * compare-and-set. For all others, it is only better if they may return.
+   * The mask of the slots on which comparable configurations must agree: calls that are neither
+   * reads nor writes, such as a compare-and-set. In all other slots, a set bit dominates.
    */
-  long[] exact() {
-    return exact;
+  long[] exactMask() {
+    return exactMask;
   }
 
   /** Notes which kind of call has a slot; must precede the first comparison of configurations. */
   void prepareSlot(int call) {
     int slot = slotOf[call];
-    exact[slot >> 6] &= ~(1L << slot);
-    exact[slot >> 6] |= changes[kindOf[call]] ? 1L << slot : 0;
+    exactMask[slot >> 6] &= ~(1L << slot);
+    exactMask[slot >> 6] |= needsExactMatch[kindOf[call]] ? 1L << slot : 0;
   }
 
   void add(int call) {
@@ -80,7 +82,7 @@ final class OpenCalls {
     }
     calls[at] = call;
     prepareSlot(call);
-    twinsKnown = false;
+    areKindsLinked = false;
   }
 
   /** Undoes {@link #add}. */
@@ -90,7 +92,7 @@ final class OpenCalls {
       at++;
     }
     System.arraycopy(calls, at + 1, calls, at, --size - at);
-    twinsKnown = false;
+    areKindsLinked = false;
   }
 
   /** Undoes {@link #removeFirst}. */
@@ -98,13 +100,13 @@ final class OpenCalls {
     System.arraycopy(calls, 0, calls, 1, size++);
     calls[0] = call;
     prepareSlot(call);
-    twinsKnown = false;
+    areKindsLinked = false;
   }
 
   /** Removes the call that returns now, which is the first. */
   void removeFirst() {
     System.arraycopy(calls, 1, calls, 0, --size);
-    twinsKnown = false;
+    areKindsLinked = false;
   }
 
   int size() {
@@ -132,28 +134,28 @@ final class OpenCalls {
   }
 
   /** The slot of the equal call that must take effect before this one; -1 if there is none. */
-  int twin(int i) {
-    if (!twinsKnown) {
-      findTwins();
+  int previousOfKind(int i) {
+    if (!areKindsLinked) {
+      linkKinds();
     }
-    return twin[i];
+    return previousOfKind[i];
   }
 
   /** The slot of the last call of this kind to return; -1 if none is open. */
   int lastOfKind(int kind) {
-    if (!twinsKnown) {
-      findTwins();
+    if (!areKindsLinked) {
+      linkKinds();
     }
-    return latestIn[kind] == round ? latestOfKind[kind] : -1;
+    return latestRound[kind] == round ? latestOfKind[kind] : -1;
   }
 
-  private void findTwins() {
+  private void linkKinds() {
     round++;
     for (int i = 0; i < size; i++) {
-      twin[i] = latestIn[kind(i)] == round ? latestOfKind[kind(i)] : -1;
+      previousOfKind[i] = latestRound[kind(i)] == round ? latestOfKind[kind(i)] : -1;
       latestOfKind[kind(i)] = slot(i);
-      latestIn[kind(i)] = round;
+      latestRound[kind(i)] = round;
     }
-    twinsKnown = true;
+    areKindsLinked = true;
   }
 }

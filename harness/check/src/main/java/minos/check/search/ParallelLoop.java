@@ -18,15 +18,15 @@ public final class ParallelLoop {
    *
    * @param threads how many run at once; with 1 the loop runs on this thread
    */
-  public static void each(int things, int threads, IntConsumer thing) {
+  public static void each(int count, int threads, IntConsumer body) {
     AtomicInteger next = new AtomicInteger();
     Runnable worker =
         () -> {
-          for (int at = next.getAndIncrement(); at < things; at = next.getAndIncrement()) {
-            thing.accept(at);
+          for (int at = next.getAndIncrement(); at < count; at = next.getAndIncrement()) {
+            body.accept(at);
           }
         };
-    int workers = Math.min(threads, things);
+    int workers = Math.min(threads, count);
     if (workers > 1) {
       runOn(workers, worker);
     } else {

@@ -7,64 +7,66 @@ import minos.check.Budget;
  * once in many steps.
  */
 public final class SearchBudget {
-  private static final int STEPS_BETWEEN_LOOKS = 1024;
+  private static final int STEPS_PER_CLOCK_READ = 1024;
 
   private final long nanos;
   private final Budget budget;
-  private final long begun;
+  private final long startNanos;
   private final long memoryBytes;
 
   private long configurationsMax = Long.MAX_VALUE;
   private long configurations;
   private int steps;
   private boolean timeIsUp;
-  private boolean memoryIsUp;
+  private boolean isOutOfMemory;
 
   /**
+   * Starts the clock.
+   *
    * @param nanos this search's share of the budget's time
    */
   public SearchBudget(long nanos, Budget budget, long memoryBytes) {
     this.nanos = nanos;
     this.budget = budget;
-    this.begun = budget.nanoClock().getAsLong();
+    this.startNanos = budget.nanoClock().getAsLong();
     this.memoryBytes = memoryBytes;
   }
 
   /** Creates the limits for an attempt that gives up early, as if its time were up. */
-  public SearchBudget attempt(long mostConfigurations) {
-    long left = nanos - (budget.nanoClock().getAsLong() - begun);
+  public SearchBudget limitedTo(long maxConfigurations) {
+    long left = nanos - (budget.nanoClock().getAsLong() - startNanos);
     SearchBudget attempt = new SearchBudget(left, budget, memoryBytes);
-    attempt.configurationsMax = mostConfigurations;
+    attempt.configurationsMax = maxConfigurations;
     return attempt;
   }
 
   /** Counts one configuration; returns false once the time limit is reached. */
   boolean spend() {
     configurations++;
-    if (++steps >= STEPS_BETWEEN_LOOKS) {
+    if (++steps >= STEPS_PER_CLOCK_READ) {
       steps = 0;
-      look();
+      checkLimits();
     }
     return !timeIsUp;
   }
 
   public boolean timeIsUp() {
-    look();
+    checkLimits();
     return timeIsUp;
   }
 
   /** Whether the search stopped for lack of memory. */
-  public boolean memoryIsUp() {
-    return memoryIsUp;
+  public boolean isOutOfMemory() {
+    return isOutOfMemory;
   }
 
   /** Whether a cache of this size leaves too little memory for the search itself. */
-  boolean isCrowdedBy(long bytes) {
+  boolean isCacheTooLarge(long bytes) {
     return bytes > memoryBytes / 8;
   }
 
-  boolean fits(long bytes) {
-    memoryIsUp |= bytes > memoryBytes;
+  boolean checkMemory(long bytes) {
+    isOutOfMemory |= bytes > memoryBytes;
     return bytes <= memoryBytes;
   }
 
@@ -80,8 +82,8 @@ public final class SearchBudget {
         : "The check ran out of memory (" + (memoryBytes >> 10) + " KiB); raise --check-memory";
   }
 
-  private void look() {
+  private void checkLimits() {
     timeIsUp =
-        configurations > configurationsMax || budget.nanoClock().getAsLong() - begun >= nanos;
+        configurations > configurationsMax || budget.nanoClock().getAsLong() - startNanos >= nanos;
   }
 }

@@ -5,20 +5,20 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * A set of search configurations; leaves out those that another one makes unnecessary.
+ * A set of search configurations, without dominated ones.
  *
  * <p>A configuration consists of the state, the open calls that may return, and the calls that are
- * used up. If two have the same state, the one in which more reads and writes may return and fewer
- * calls are used up can do all that the other can, so the other is dropped. Open calls that depend
- * on the state and change it, such as compare-and-sets, have to be done in both or in neither.
+ * used up. It dominates another with the same state if more reads and writes may return and fewer
+ * calls are used up, since it can then do all that the other can. Open calls that depend on the
+ * state and change it, such as compare-and-sets, have to be done in both or in neither.
  *
- * <p>Each takes {@code stride} longs, with the state first, which is -1 once removed.
+ * <p>Each configuration takes {@code stride} longs. The first is the state, or -1 after removal.
  */
 final class SearchConfigurationSet {
   private static final int CAPACITY_MIN = 16;
 
-  private final long[] exact;
-  private final int groupWords;
+  private final long[] exactMask;
+  private final int usedOffset;
   private final int words;
   private final int stride;
   private long[] cells;
@@ -29,16 +29,18 @@ final class SearchConfigurationSet {
   private int size;
 
   /**
-   * @param exact bits of the open calls for which it matters whether they are done, in all words of
-   *     open calls; of the other open calls, it is better if more may return. May change later
-   * @param usedWords longs in which fewer bits are better
-   * @param noteWords longs that are stored with each and not compared
+   * Creates an empty set.
+   *
+   * @param exactMask a mask over all words of open calls: masked bits must be equal, and among the
+   *     others more set bits dominate. The caller may change it later
+   * @param usedWords the number of longs in which fewer set bits dominate
+   * @param extraWords the number of extra longs that are stored but not compared
    */
-  SearchConfigurationSet(long[] exact, int usedWords, int noteWords) {
-    this.exact = exact;
-    groupWords = 1 + exact.length;
-    words = groupWords + usedWords;
-    stride = words + noteWords;
+  SearchConfigurationSet(long[] exactMask, int usedWords, int extraWords) {
+    this.exactMask = exactMask;
+    usedOffset = 1 + exactMask.length;
+    words = usedOffset + usedWords;
+    stride = words + extraWords;
     cells = new long[CAPACITY_MIN * stride];
     next = new int[CAPACITY_MIN];
     hashes = new int[CAPACITY_MIN];
@@ -54,7 +56,7 @@ final class SearchConfigurationSet {
     return end;
   }
 
-  boolean has(int entry) {
+  boolean isLive(int entry) {
     return cells[entry * stride] >= 0;
   }
 
@@ -69,7 +71,7 @@ final class SearchConfigurationSet {
   /** Copies of all configurations, in the order in which they were added. */
   Stream<long[]> stream() {
     return IntStream.range(0, end)
-        .filter(this::has)
+        .filter(this::isLive)
         .mapToObj(entry -> Arrays.copyOfRange(cells, entry * stride, (entry + 1) * stride));
   }
 
@@ -103,7 +105,7 @@ final class SearchConfigurationSet {
       int base = entry * stride;
       if (hashes[entry] == hash
           && cells[base] == configuration[0]
-          && sameExactly(base, configuration)) {
+          && matchesExactBits(base, configuration)) {
         if (dominates(cells, base, configuration, 0)) {
           return -1;
         }
@@ -124,8 +126,8 @@ final class SearchConfigurationSet {
   }
 
   /**
-   * The same for a set with the configurations of many events; its copies have the position beside
-   * their state.
+   * Like {@link #add}, for a set that spans many events; stores the position in the upper half of
+   * the state's long.
    */
   int addAt(long[] configuration, int position) {
     long state = configuration[0];
@@ -141,9 +143,9 @@ final class SearchConfigurationSet {
     heads[slot] = entry + 1;
   }
 
-  private boolean sameExactly(int base, long[] configuration) {
-    for (int word = 0; word < exact.length; word++) {
-      if (((cells[base + 1 + word] ^ configuration[1 + word]) & exact[word]) != 0) {
+  private boolean matchesExactBits(int base, long[] configuration) {
+    for (int word = 0; word < exactMask.length; word++) {
+      if (((cells[base + 1 + word] ^ configuration[1 + word]) & exactMask[word]) != 0) {
         return false;
       }
     }
@@ -151,12 +153,12 @@ final class SearchConfigurationSet {
   }
 
   private boolean dominates(long[] one, int oneBase, long[] other, int otherBase) {
-    for (int word = 1; word < groupWords; word++) {
+    for (int word = 1; word < usedOffset; word++) {
       if ((other[otherBase + word] & ~one[oneBase + word]) != 0) {
         return false;
       }
     }
-    for (int word = groupWords; word < words; word++) {
+    for (int word = usedOffset; word < words; word++) {
       if ((one[oneBase + word] & ~other[otherBase + word]) != 0) {
         return false;
       }
@@ -167,8 +169,8 @@ final class SearchConfigurationSet {
   private int hash(long[] configuration) {
     long hash = configuration[0] * 0x9E3779B97F4A7C15L;
     hash ^= hash >>> 32;
-    for (int word = 0; word < exact.length; word++) {
-      hash = (hash ^ (configuration[1 + word] & exact[word])) * 0x9E3779B97F4A7C15L;
+    for (int word = 0; word < exactMask.length; word++) {
+      hash = (hash ^ (configuration[1 + word] & exactMask[word])) * 0x9E3779B97F4A7C15L;
       hash ^= hash >>> 32;
     }
     return (int) hash;
@@ -180,7 +182,7 @@ final class SearchConfigurationSet {
     cells = Arrays.copyOf(cells, Math.multiplyExact(2, cells.length));
     heads = new int[2 * next.length];
     for (int entry = 0; entry < end; entry++) {
-      if (has(entry)) {
+      if (isLive(entry)) {
         link(entry);
       }
     }

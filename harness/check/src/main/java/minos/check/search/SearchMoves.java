@@ -12,7 +12,8 @@ import minos.check.calls.StateTransitions;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The steps that a search can take from a configuration. A configuration is an array of longs:
+ * The steps that a search can take from a configuration. A call is "done" once it is linearized. A
+ * configuration is an array of longs:
  *
  * <ul>
  *   <li>the state;
@@ -25,17 +26,17 @@ import org.jspecify.annotations.Nullable;
  * once a write is done, all open writes are settled: each may return, and until it does, it may
  * still be done.
  *
- * <p>A user's model does not say which calls only read. There a call is settled as soon as it would
- * leave the state alone, and like a write it may still be done until it returns: a put of the
- * present value changes other states.
+ * <p>A user's model does not say which calls only read. With such a model a call is settled as soon
+ * as it would not change the state. Like a write, it may still be done until it returns: a put of
+ * the current value would change a later state.
  *
- * <p>This file is long because only here it is known which bit stands where, and most steps change
- * several parts at once.
+ * <p>This file is long because only it knows the bit layout, and most steps change several parts at
+ * once.
  */
 final class SearchMoves {
 
   private final Calls calls;
-  private final StateTransitions steps;
+  private final StateTransitions transitions;
   private final OpenCalls open;
   private final CrashedCalls crashed;
 
@@ -43,98 +44,104 @@ final class SearchMoves {
    * The index, within a configuration, of the first long with the bits of open writes that are used
    * up.
    */
-  private final int gone;
+  private final int usedWritesOffset;
 
   /**
    * The index, within a configuration, of the first long with the bits of calls of unknown outcome
    * that are used up.
    */
-  private final int used;
+  private final int usedCrashesOffset;
 
   private final int words;
   private final SearchOptimizations reductions;
-  private final boolean[] writes;
+  private final boolean[] isWriteKind;
 
   /** For each kind, whether such a call may still be done once it is settled. */
-  private final boolean[] outlastsSettling;
+  private final boolean[] mayApplyAfterSettling;
 
   /** For each value, the rank of the last event at which a call may need to find it. */
-  private final int[] needed;
+  private final int[] lastNeeded;
 
-  private final @Nullable SearchPaths trail;
+  private final @Nullable SearchPaths paths;
 
   /** Rank of the next return. */
   private int rank;
 
   /**
-   * @param trail of all configurations; null if no order is asked for
+   * Creates the moves for calls that end the history.
+   *
+   * @param paths records the path to each configuration; null if no order is needed
    */
   SearchMoves(
       Calls calls,
-      StateTransitions steps,
-      @Nullable SearchPaths trail,
+      StateTransitions transitions,
+      @Nullable SearchPaths paths,
       SearchOptimizations reductions) {
-    this(calls, steps, trail, reductions, false);
+    this(calls, transitions, paths, reductions, false);
   }
 
   /**
-   * @param goesOn whether further calls follow that are not known yet
+   * Computes the bit layout.
+   *
+   * @param hasLaterCalls whether further calls follow that are not known yet
    */
   SearchMoves(
       Calls calls,
-      StateTransitions steps,
-      @Nullable SearchPaths trail,
+      StateTransitions transitions,
+      @Nullable SearchPaths paths,
       SearchOptimizations reductions,
-      boolean goesOn) {
+      boolean hasLaterCalls) {
     this.reductions = reductions;
     this.calls = calls;
-    this.steps = steps;
-    crashed = new CrashedCalls(calls, steps, reductions.uselessCrashes(), goesOn);
-    writes = new boolean[calls.kinds()];
-    outlastsSettling = new boolean[calls.kinds()];
+    this.transitions = transitions;
+    crashed = new CrashedCalls(calls, transitions, reductions.uselessCrashes(), hasLaterCalls);
+    isWriteKind = new boolean[calls.kinds()];
+    mayApplyAfterSettling = new boolean[calls.kinds()];
     boolean any = false;
-    needed = steps instanceof RegisterTransitions all ? all.lastNeeded(calls) : new int[0];
-    for (int kind = 0; reductions.settling() && kind < writes.length; kind++) {
-      writes[kind] = steps.overwrites(kind);
-      outlastsSettling[kind] = writes[kind] || (steps.isOpaque() && !steps.onlyReads(kind));
-      any |= outlastsSettling[kind];
+    lastNeeded =
+        transitions instanceof RegisterTransitions all ? all.lastNeeded(calls) : new int[0];
+    for (int kind = 0; reductions.settling() && kind < isWriteKind.length; kind++) {
+      isWriteKind[kind] = transitions.overwrites(kind);
+      mayApplyAfterSettling[kind] =
+          isWriteKind[kind] || (transitions.isOpaque() && !transitions.onlyReads(kind));
+      any |= mayApplyAfterSettling[kind];
     }
-    boolean[] changes = new boolean[writes.length];
-    for (int kind = 0; kind < changes.length; kind++) {
-      changes[kind] = !outlastsSettling[kind] && !steps.onlyReads(kind);
+    boolean[] needsExactMatch = new boolean[isWriteKind.length];
+    for (int kind = 0; kind < needsExactMatch.length; kind++) {
+      needsExactMatch[kind] = !mayApplyAfterSettling[kind] && !transitions.onlyReads(kind);
     }
-    open = new OpenCalls(calls, changes);
-    gone = 1 + open.words();
-    used = any ? gone + open.words() : gone;
-    words = used + crashed.words();
-    this.trail = trail;
+    open = new OpenCalls(calls, needsExactMatch);
+    usedWritesOffset = 1 + open.words();
+    usedCrashesOffset = any ? usedWritesOffset + open.words() : usedWritesOffset;
+    words = usedCrashesOffset + crashed.words();
+    this.paths = paths;
   }
 
   /** Creates an empty set of configurations. */
-  SearchConfigurationSet configurations() {
-    int notes = trail == null ? 0 : 1;
+  SearchConfigurationSet newConfigurationSet() {
+    int extraWords = paths == null ? 0 : 1;
     return reductions.dominance()
-        ? new SearchConfigurationSet(open.exact(), words - gone, notes)
-        : new SearchConfigurationSet(all(words - 1), 0, notes);
+        ? new SearchConfigurationSet(open.exactMask(), words - usedWritesOffset, extraWords)
+        : new SearchConfigurationSet(all(words - 1), 0, extraWords);
   }
 
   boolean isWrite(int call) {
-    return writes[calls.kind()[call]];
+    return isWriteKind[calls.kind()[call]];
   }
 
   /** Returns the calls that led to a configuration, in order. */
   int[] order(long[] configuration) {
-    SearchPaths known = Objects.requireNonNull(trail);
+    SearchPaths known = Objects.requireNonNull(paths);
     return known.order(configuration[words], calls, this::isWrite);
   }
 
   long bytes() {
-    return steps.bytes() + (trail == null ? 0 : trail.bytes());
+    return transitions.bytes() + (paths == null ? 0 : paths.bytes());
   }
 
-  private void note(long[] configuration, int call) {
-    if (trail != null) {
-      configuration[words] = trail.after(configuration[words], call, rank);
+  private void extendPath(long[] configuration, int call) {
+    if (paths != null) {
+      configuration[words] = paths.addChild(configuration[words], call, rank);
     }
   }
 
@@ -142,8 +149,8 @@ final class SearchMoves {
     return calls;
   }
 
-  StateTransitions steps() {
-    return steps;
+  StateTransitions transitions() {
+    return transitions;
   }
 
   OpenCalls open() {
@@ -155,8 +162,8 @@ final class SearchMoves {
   }
 
   long[] initial() {
-    long[] configuration = new long[words + (trail == null ? 0 : 1)];
-    configuration[0] = steps.initial();
+    long[] configuration = new long[words + (paths == null ? 0 : 1)];
+    configuration[0] = transitions.initial();
     return configuration;
   }
 
@@ -165,35 +172,35 @@ final class SearchMoves {
   }
 
   /** Whether a call may still take effect once it is settled. */
-  boolean outlastsSettling(int call) {
-    return outlastsSettling[calls.kind()[call]];
+  boolean mayApplyAfterSettling(int call) {
+    return mayApplyAfterSettling[calls.kind()[call]];
   }
 
   /** Marks a call of unknown outcome as used up, unless the search ignores it. */
   void markCrashedUsed(long[] configuration, int call) {
     if (crashed.bit(call) >= 0) {
-      set(configuration, used, crashed.bit(call));
+      set(configuration, usedCrashesOffset, crashed.bit(call));
     }
   }
 
   boolean isCrashedUsed(long[] configuration, int call) {
-    return crashed.bit(call) >= 0 && has(configuration, used, crashed.bit(call));
+    return crashed.bit(call) >= 0 && has(configuration, usedCrashesOffset, crashed.bit(call));
   }
 
   static int state(long[] configuration) {
     return (int) configuration[0];
   }
 
-  /** The number of calls of unknown outcome that a configuration has used. */
+  /** The number of open writes and calls of unknown outcome that a configuration has used up. */
   int useCount(long[] configuration) {
     int count = 0;
-    for (int word = gone; word < words; word++) {
+    for (int word = usedWritesOffset; word < words; word++) {
       count += Long.bitCount(configuration[word]);
     }
     return count;
   }
 
-  void begin(int call) {
+  void invoke(int call) {
     if (calls.isCrashed(call)) {
       crashed.invoke(call, calls.kind()[call]);
     } else {
@@ -214,14 +221,14 @@ final class SearchMoves {
       }
     }
     rank = calls.returned()[calls.events()[to] >> 1];
-    crashed.retreat(rank);
+    crashed.rewind(rank);
   }
 
   /** Prepares for the return of a call. */
-  void prepare(int call) {
+  void prepareReturn(int call) {
     rank = calls.returned()[call];
     crashed.advance(rank);
-    crashed.choose(steps, open);
+    crashed.selectCandidates(transitions, open);
   }
 
   /**
@@ -229,36 +236,36 @@ final class SearchMoves {
    * possible now.
    */
   void normalize(long[] configuration) {
-    crashed.markRetired(configuration, used);
+    crashed.markRetired(configuration, usedCrashesOffset);
     doReads(configuration);
   }
 
   /** Whether calls of this kind are performed as soon as they are possible. */
   boolean isEager(int kind) {
-    return reductions.eagerReads() && steps.onlyReads(kind);
+    return reductions.eagerReads() && transitions.onlyReads(kind);
   }
 
   /** Whether a call is possible, and leaves the state alone. */
   private boolean readsNow(int state, int kind) {
     return isEager(kind)
-        ? steps.step(state, kind) != StateTransitions.ILLEGAL
-        : outlastsSettling[kind] && steps.step(state, kind) == state;
+        ? transitions.step(state, kind) != StateTransitions.ILLEGAL
+        : mayApplyAfterSettling[kind] && transitions.step(state, kind) == state;
   }
 
   private void doReads(long[] configuration) {
-    if (steps.isOpaque()) {
-      steps.prefetch(
+    if (transitions.isOpaque()) {
+      transitions.prefetch(
           state(configuration),
           open.size(),
           i -> isSettled(configuration, open.slot(i)) ? -1 : open.kind(i));
     }
     for (int i = 0; i < open.size(); i++) {
       int slot = open.slot(i);
-      if (!writes[open.kind(i)]
+      if (!isWriteKind[open.kind(i)]
           && !has(configuration, 1, slot)
           && readsNow(state(configuration), open.kind(i))) {
         set(configuration, 1, slot);
-        note(configuration, open.call(i));
+        extendPath(configuration, open.call(i));
       }
     }
   }
@@ -274,38 +281,42 @@ final class SearchMoves {
 
   /** Whether the next call to return is a write that may still take effect. */
   boolean mayStillBeDone(long[] configuration) {
-    return outlastsSettling[open.kind(0)] && !has(configuration, gone, open.slot(0));
+    return mayApplyAfterSettling[open.kind(0)]
+        && !has(configuration, usedWritesOffset, open.slot(0));
   }
 
   /** Whether a later call may need the value that the next call to return writes. */
   boolean isNeeded() {
-    return !(steps instanceof RegisterTransitions values)
-        || needed[values.left(open.kind(0))] > rank;
+    return !(transitions instanceof RegisterTransitions values)
+        || lastNeeded[values.written(open.kind(0))] > rank;
   }
 
   /** Lets the call return. */
-  void settle(long[] configuration) {
+  void applyReturn(long[] configuration) {
     int slot = open.slot(0);
     clear(configuration, 1, slot);
-    if (used > gone) {
-      clear(configuration, gone, slot);
+    if (usedCrashesOffset > usedWritesOffset) {
+      clear(configuration, usedWritesOffset, slot);
     }
   }
 
   /** Whether the open call has not taken effect yet. */
-  boolean isLeft(long[] configuration, int i) {
-    return !has(configuration, outlastsSettling[open.kind(i)] ? gone : 1, open.slot(i));
+  boolean isPending(long[] configuration, int i) {
+    return !has(
+        configuration, mayApplyAfterSettling[open.kind(i)] ? usedWritesOffset : 1, open.slot(i));
   }
 
   /** Whether the open call is the next of its kind to take effect. */
   boolean isNext(long[] configuration, int i) {
-    int twin = reductions.symmetry() ? open.twin(i) : -1;
-    return isLeft(configuration, i)
-        && (twin < 0 || has(configuration, writes[open.kind(i)] ? gone : 1, twin));
+    int previousOfKind = reductions.symmetry() ? open.previousOfKind(i) : -1;
+    return isPending(configuration, i)
+        && (previousOfKind < 0
+            || has(
+                configuration, isWriteKind[open.kind(i)] ? usedWritesOffset : 1, previousOfKind));
   }
 
-  boolean hasCrashed(long[] configuration, int kind) {
-    return crashed.unused(kind, configuration, used) >= 0;
+  boolean hasUnusedCrashed(long[] configuration, int kind) {
+    return crashed.nextUnusedBit(kind, configuration, usedCrashesOffset) >= 0;
   }
 
   /**
@@ -313,16 +324,17 @@ final class SearchMoves {
    * come first.
    */
   boolean isNextCrashed(long[] configuration, int kind) {
-    int twin = reductions.symmetry() ? open.lastOfKind(kind) : -1;
-    return (twin < 0 || has(configuration, writes[kind] ? gone : 1, twin))
-        && crashed.unused(kind, configuration, used) >= 0;
+    int previousOfKind = reductions.symmetry() ? open.lastOfKind(kind) : -1;
+    return (previousOfKind < 0
+            || has(configuration, isWriteKind[kind] ? usedWritesOffset : 1, previousOfKind))
+        && crashed.nextUnusedBit(kind, configuration, usedCrashesOffset) >= 0;
   }
 
   /** Performs the open call, which leaves a new state. */
-  void take(long[] configuration, int i, int state) {
+  void linearize(long[] configuration, int i, int state) {
     configuration[0] = state;
-    note(configuration, open.call(i));
-    if (writes[open.kind(i)]) {
+    extendPath(configuration, open.call(i));
+    if (isWriteKind[open.kind(i)]) {
       settleWrites(configuration);
     }
     markDone(configuration, open.call(i));
@@ -332,18 +344,18 @@ final class SearchMoves {
   /** Marks an open call as done. */
   void markDone(long[] configuration, int call) {
     set(configuration, 1, open.slotOfCall(call));
-    if (outlastsSettling[calls.kind()[call]]) {
-      set(configuration, gone, open.slotOfCall(call));
+    if (mayApplyAfterSettling[calls.kind()[call]]) {
+      set(configuration, usedWritesOffset, open.slotOfCall(call));
     }
   }
 
   /** Performs a call of unknown outcome, which leaves a new state. */
-  void takeCrashed(long[] configuration, int kind, int state) {
-    int bit = crashed.unused(kind, configuration, used);
+  void linearizeCrashed(long[] configuration, int kind, int state) {
+    int bit = crashed.nextUnusedBit(kind, configuration, usedCrashesOffset);
     configuration[0] = state;
-    set(configuration, used, bit);
-    note(configuration, crashed.call(bit));
-    if (writes[kind]) {
+    set(configuration, usedCrashesOffset, bit);
+    extendPath(configuration, crashed.call(bit));
+    if (isWriteKind[kind]) {
       settleWrites(configuration);
     }
     doReads(configuration);
@@ -351,7 +363,7 @@ final class SearchMoves {
 
   private void settleWrites(long[] configuration) {
     for (int i = 0; i < open.size(); i++) {
-      if (writes[open.kind(i)]) {
+      if (isWriteKind[open.kind(i)]) {
         set(configuration, 1, open.slot(i));
       }
     }

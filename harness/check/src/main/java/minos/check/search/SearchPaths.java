@@ -10,10 +10,10 @@ import minos.check.calls.Calls;
  * is asked for.
  */
 final class SearchPaths {
-  /** The point of the tree before the first call. */
+  /** The node of the tree before the first call. */
   static final int ROOT = 0;
 
-  private int[] before = new int[1024];
+  private int[] parent = new int[1024];
   private int[] call = new int[1024];
 
   /** For each call in the tree, the rank of the return before which it was done. */
@@ -21,31 +21,31 @@ final class SearchPaths {
 
   private int size = 1;
 
-  /** Adds a call after a point of the tree and returns the new point. */
-  int after(long point, int next, int atRank) {
-    if (size == before.length) {
-      before = Arrays.copyOf(before, 2 * size);
+  /** Adds a call as a child of a node, and returns the new node. */
+  int addChild(long node, int next, int atRank) {
+    if (size == parent.length) {
+      parent = Arrays.copyOf(parent, 2 * size);
       call = Arrays.copyOf(call, 2 * size);
       rank = Arrays.copyOf(rank, 2 * size);
     }
-    before[size] = (int) point;
+    parent[size] = (int) node;
     call[size] = next;
     rank[size] = atRank;
     return size++;
   }
 
   /**
-   * Returns the calls on the path to a point. Writes that have returned without being done stand
-   * just before the write that overwrote them.
+   * Returns the calls on the path to a node. Writes that returned without being linearized are
+   * inserted just before the write that overwrote them.
    */
-  int[] order(long point, Calls calls, IntPredicate isWrite) {
-    BitSet known = new BitSet();
+  int[] order(long node, Calls calls, IntPredicate isWrite) {
+    BitSet onPath = new BitSet();
     int[] steps = new int[calls.size()];
     int first = steps.length;
-    for (int at = (int) point; at != ROOT; at = before[at]) {
+    for (int at = (int) node; at != ROOT; at = parent[at]) {
       // A call that was settled as a read and then done counts where it was done.
-      if (!known.get(call[at])) {
-        known.set(call[at]);
+      if (!onPath.get(call[at])) {
+        onPath.set(call[at]);
         steps[--first] = at;
       }
     }
@@ -58,7 +58,7 @@ final class SearchPaths {
         for (;
             overwritten < calls.size() && calls.invoked()[overwritten] < rank[at];
             overwritten++) {
-          boolean unseen = !known.get(overwritten) && !calls.isCrashed(overwritten);
+          boolean unseen = !onPath.get(overwritten) && !calls.isCrashed(overwritten);
           if (unseen && isWrite.test(overwritten)) {
             order[count++] = overwritten;
           }
@@ -70,6 +70,6 @@ final class SearchPaths {
   }
 
   long bytes() {
-    return 12L * before.length;
+    return 12L * parent.length;
   }
 }

@@ -7,24 +7,24 @@ import minos.history.Operation;
 /** The result of a search on one object. */
 public sealed interface SearchResult {
   /** Some order explains all calls. */
-  record Explained() implements SearchResult {}
+  record Linearizable() implements SearchResult {}
 
   /**
    * No order explains all calls; contains the first call that none explains.
    *
    * @param call the first call to return that no order explains
-   * @param possible states that the object could have been in by then, in words; empty if not all
-   *     of them are known
+   * @param possibleStates states that the object could have been in by then, in words; empty if not
+   *     all of them are known
    */
-  record Refused(int call, List<String> possible) implements SearchResult {}
+  record Refused(int call, List<String> possibleStates) implements SearchResult {}
 
   /**
    * The search ran out of time or memory.
    *
    * @param call the call at whose return the search stopped
-   * @param returned how many calls had returned before
+   * @param returnedCount how many calls had returned before
    */
-  record Exhausted(int call, int returned) implements SearchResult {
+  record Exhausted(int call, int returnedCount) implements SearchResult {
 
     /** Describes which limit was reached, how far the search got, and what to do. */
     public String reason(Calls calls, SearchBudget budget) {
@@ -37,7 +37,7 @@ public sealed interface SearchResult {
               operation.completion().orElseThrow().index(),
               operation.f(),
               operation.process(),
-              returned,
+              returnedCount,
               calls.size(),
               budget.configurations());
     }

@@ -40,7 +40,7 @@ record SearchResumption(SearchMoves moves) {
     BitSet mayBeDone = (BitSet) resumed.settled().clone();
     mayBeDone.andNot(resumed.used());
     for (int call : mayBeDone.stream().toArray()) {
-      if (moves.outlastsSettling(call)) {
+      if (moves.mayApplyAfterSettling(call)) {
         all.forEach(configuration -> moves.markSettled(configuration, call));
       } else if (all.size() == CONFIGURATIONS_MAX) {
         throw new IllegalArgumentException(
@@ -62,7 +62,7 @@ record SearchResumption(SearchMoves moves) {
     BitSet usedUp = new BitSet();
     for (int i = 0; i < open.size(); i++) {
       settled.set(open.call(i), moves.isSettled(configuration, open.slot(i)));
-      usedUp.set(open.call(i), !moves.isLeft(configuration, i));
+      usedUp.set(open.call(i), !moves.isPending(configuration, i));
     }
     for (int call = 0; call < moves.calls().size(); call++) {
 

@@ -11,23 +11,23 @@ import minos.check.calls.StateTransitions;
 /**
  * Refutes the last calls on a register by looking at one value at a time.
  *
- * <p>If all other values are taken for one and the same, fewer results have to be explained, and
- * far fewer calls differ, so a search over all orders is quick. It begins a few events earlier,
- * with everything that the calls before may have left. If it finds no order, there is none for the
- * whole history with all its values either.
+ * <p>If all other values are merged into one, fewer results have to be explained, and far fewer
+ * calls differ, so a search over all orders is quick. It begins a few events earlier, from every
+ * state that the earlier calls may have left. If it finds no order, the original history has none
+ * either.
  *
  * @param isOpen whether each call was open before the first event
  */
 record SingleValueRefutation(
-    Calls calls, RegisterTransitions steps, boolean isWhole, BitSet isOpen) {
-  private static final int THIS = 0;
-  private static final int OTHER = 1;
+    Calls calls, RegisterTransitions transitions, boolean isWholeHistory, BitSet isOpen) {
+  private static final int KEPT_VALUE = 0;
+  private static final int OTHER_VALUES = 1;
 
   /**
    * The maximum number of open compare-and-sets at the first event; each may have taken effect
    * already, which doubles the number of configurations to begin with.
    */
-  private static final int MAYBE_DONE_MAX = 8;
+  private static final int OPEN_CAS_MAX = 8;
 
   /**
    * Whether some value shows that no order explains the calls.
@@ -36,7 +36,7 @@ record SingleValueRefutation(
    * @param last the call that seems to have no explanation; its value is examined first
    */
   static boolean refutes(
-      Calls calls, RegisterTransitions steps, int from, int last, SearchBudget budget) {
+      Calls calls, RegisterTransitions transitions, int from, int last, SearchBudget budget) {
     int first = calls.events()[from] >> 1;
     int since = (calls.events()[from] & 1) == 0 ? calls.invoked()[first] : calls.returned()[first];
     BitSet kept = new BitSet();
@@ -47,36 +47,35 @@ record SingleValueRefutation(
         kept.set(call);
       }
     }
-    Calls some = calls.only(kept).upToReturnOf(kept.get(0, last).cardinality());
-    SingleValueRefutation refutation = new SingleValueRefutation(some, steps, from == 0, isOpen);
-    int value = steps.found(calls.kind()[last]);
+    Calls keptCalls = calls.only(kept).upToReturnOf(kept.get(0, last).cardinality());
+    SingleValueRefutation refutation =
+        new SingleValueRefutation(keptCalls, transitions, from == 0, isOpen);
+    int value = transitions.expected(calls.kind()[last]);
     return (value != RegisterTransitions.ANY && refutation.isRefutedBy(value, budget))
-        || IntStream.range(0, steps.values())
+        || IntStream.range(0, transitions.valueCount())
             .anyMatch(other -> other != value && refutation.isRefutedBy(other, budget));
   }
 
-  /**
-   * Whether no order explains the calls even if all other values are taken for one and the same.
-   */
+  /** Whether no order explains the calls even if all other values are merged into one. */
   private boolean isRefutedBy(int value, SearchBudget budget) {
-    int[] found = new int[calls.size()];
-    int[] left = new int[calls.size()];
-    for (int call = 0; call < found.length; call++) {
-      found[call] = merged(steps.found(calls.kind()[call]), value);
-      int leaves = merged(steps.left(calls.kind()[call]), value);
-      left[call] = leaves == found[call] ? RegisterTransitions.ANY : leaves;
+    int[] expected = new int[calls.size()];
+    int[] written = new int[calls.size()];
+    for (int call = 0; call < expected.length; call++) {
+      expected[call] = merged(transitions.expected(calls.kind()[call]), value);
+      int writtenValue = merged(transitions.written(calls.kind()[call]), value);
+      written[call] = writtenValue == expected[call] ? RegisterTransitions.ANY : writtenValue;
     }
-    int initial = merged(steps.initial(), value);
+    int initial = merged(transitions.initial(), value);
     CallsByObject.SearchInput merged =
-        new RegisterTransitions(found, left, 2, String::valueOf, initial).searchInput(calls);
+        new RegisterTransitions(expected, written, 2, String::valueOf, initial).searchInput(calls);
     List<ResumeState> starts =
-        isWhole
+        isWholeHistory
             ? List.of(ResumeState.idle(initial))
-            : starts(merged.calls().kind(), merged.steps());
+            : starts(merged.calls().kind(), merged.transitions());
     return !starts.isEmpty()
         && FrontierSearch.search(
                 merged.calls(),
-                merged.steps(),
+                merged.transitions(),
                 budget,
                 SearchOptimizations.ALL,
                 starts,
@@ -88,26 +87,28 @@ record SingleValueRefutation(
     if (value == RegisterTransitions.ANY) {
       return value;
     }
-    return value == kept ? THIS : OTHER;
+    return value == kept ? KEPT_VALUE : OTHER_VALUES;
   }
 
   /**
-   * Returns the configurations to begin with, as good as earlier calls can have left them: all open
+   * Returns the most permissive start configurations that earlier calls can have left: all open
    * reads are done, and all open writes may return and may still take effect. Empty if there are
    * too many possibilities.
    */
   private List<ResumeState> starts(int[] kind, StateTransitions merged) {
     BitSet settled = new BitSet();
     BitSet used = new BitSet();
-    int maybeDone = 0;
+    int openCasCount = 0;
     for (int call = isOpen.nextSetBit(0); call >= 0; call = isOpen.nextSetBit(call + 1)) {
       settled.set(call);
       used.set(call, merged.onlyReads(kind[call]));
       boolean isSwap = !merged.onlyReads(kind[call]) && !merged.overwrites(kind[call]);
-      maybeDone += isSwap ? 1 : 0;
+      openCasCount += isSwap ? 1 : 0;
     }
-    return maybeDone > MAYBE_DONE_MAX
+    return openCasCount > OPEN_CAS_MAX
         ? List.of()
-        : List.of(new ResumeState(THIS, settled, used), new ResumeState(OTHER, settled, used));
+        : List.of(
+            new ResumeState(KEPT_VALUE, settled, used),
+            new ResumeState(OTHER_VALUES, settled, used));
   }
 }

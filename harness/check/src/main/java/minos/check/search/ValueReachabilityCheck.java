@@ -8,61 +8,61 @@ import minos.history.Indices;
 
 /**
  * Checks whether each open register call can still find the value that its result requires. The
- * value may be the current one, or left by an open call, by a call of unknown outcome, or by a
- * later call that begins before they return. If there is none, a configuration leads nowhere, which
- * is known long before the call returns.
+ * value may be the current one, or be written by an open call, by a call of unknown outcome, or by
+ * a later call that begins before the reader returns. Otherwise the configuration is a dead end,
+ * which this check detects long before the call returns.
  */
 final class ValueReachabilityCheck {
-  private final RegisterTransitions values;
+  private final RegisterTransitions register;
   private final SearchMoves moves;
 
   /** The ranks at which the calls that write each value begin, stored one value after another. */
-  private final int[] begins;
+  private final int[] writeInvocations;
 
   private final int[] starts;
 
   /** For each value, the last round in which it was available. */
-  private final int[] atHand;
+  private final int[] availableInRound;
 
   private int round;
 
-  ValueReachabilityCheck(Calls calls, RegisterTransitions values, SearchMoves moves) {
-    this.values = values;
+  ValueReachabilityCheck(Calls calls, RegisterTransitions register, SearchMoves moves) {
+    this.register = register;
     this.moves = moves;
-    Indices.Groups leavers = values.leavers(calls);
-    begins = IntStream.of(leavers.members()).map(call -> calls.invoked()[call]).toArray();
-    starts = leavers.starts();
-    atHand = new int[values.values()];
+    Indices.Groups writers = register.writersByValue(calls);
+    writeInvocations = IntStream.of(writers.members()).map(call -> calls.invoked()[call]).toArray();
+    starts = writers.starts();
+    availableInRound = new int[register.valueCount()];
   }
 
   /**
    * Whether every open call that has not taken effect may still find its value.
    *
-   * @param rank of the next event
+   * @param rank the rank of the next event
    */
-  boolean suffice(long[] configuration, int rank) {
+  boolean areAllReachable(long[] configuration, int rank) {
     OpenCalls open = moves.open();
     CrashedCalls crashed = moves.crashed();
     round++;
-    atHand[(int) configuration[0]] = round;
+    availableInRound[(int) configuration[0]] = round;
     for (int i = 0; i < open.size(); i++) {
-      int left = values.left(open.kind(i));
-      if (left != RegisterTransitions.ANY && moves.isLeft(configuration, i)) {
-        atHand[left] = round;
+      int written = register.written(open.kind(i));
+      if (written != RegisterTransitions.ANY && moves.isPending(configuration, i)) {
+        availableInRound[written] = round;
       }
     }
     for (int i = 0; i < crashed.active(); i++) {
       int kind = crashed.active(i);
-      if (moves.hasCrashed(configuration, kind)) {
-        atHand[values.left(kind)] = round;
+      if (moves.hasUnusedCrashed(configuration, kind)) {
+        availableInRound[register.written(kind)] = round;
       }
     }
     for (int i = 0; i < open.size(); i++) {
-      int found = values.found(open.kind(i));
-      if (found != RegisterTransitions.ANY
-          && atHand[found] != round
-          && moves.isLeft(configuration, i)
-          && !beginsBetween(found, rank, open.returned(i))) {
+      int expected = register.expected(open.kind(i));
+      if (expected != RegisterTransitions.ANY
+          && availableInRound[expected] != round
+          && moves.isPending(configuration, i)
+          && !beginsBetween(expected, rank, open.returned(i))) {
         return false;
       }
     }
@@ -70,8 +70,8 @@ final class ValueReachabilityCheck {
   }
 
   private boolean beginsBetween(int value, int after, int before) {
-    int at = Arrays.binarySearch(begins, starts[value], starts[value + 1], after);
+    int at = Arrays.binarySearch(writeInvocations, starts[value], starts[value + 1], after);
     int next = at >= 0 ? at : -at - 1;
-    return next < starts[value + 1] && begins[next] < before;
+    return next < starts[value + 1] && writeInvocations[next] < before;
   }
 }

@@ -13,7 +13,7 @@ public final class CallSorting {
    *
    * @param order an order that agrees with real time
    * @param others calls to insert
-   * @param after for each of those, a call of the order that must come before it, or {@link
+   * @param after for each inserted call, a call of the order that must precede it, or {@link
    *     SpecializedAlgorithm#NO_CALL}
    */
   public static int[] insert(Calls calls, int[] order, int[] others, int[] after) {

@@ -74,14 +74,14 @@ public record DistinctValueCalls(Calls calls, int[] value, int[] put, BitSet put
 
   /**
    * The calls up to the last moment at which the object was certainly empty and no call was open.
-   * Later calls cannot tell it from a new one.
+   * Later calls cannot distinguish the object from a new one.
    *
-   * @param rank of an event: calls that began before it have returned or never will
+   * @param rank an event's rank; calls that began before it have returned or never will
    */
   public SpecializedAlgorithm.Forgettable forgettable(int rank) {
     int open = 0;
-    int inside = 0;
-    int past = 0;
+    int size = 0;
+    int lastEmptyRank = 0;
     for (int at = 0; at < rank; at++) {
       int call = calls.events()[at] >> 1;
       if (calls.isCrashed(call)) {
@@ -91,12 +91,12 @@ public record DistinctValueCalls(Calls calls, int[] value, int[] put, BitSet put
         open++;
       } else {
         open--;
-        inside += puts.get(call) ? 1 : value[call] == NONE ? 0 : -1;
-        past = open == 0 && inside == 0 ? at : past;
+        size += puts.get(call) ? 1 : value[call] == NONE ? 0 : -1;
+        lastEmptyRank = open == 0 && size == 0 ? at : lastEmptyRank;
       }
     }
     BitSet done = new BitSet();
-    for (int call = 0; call < value.length && calls.invoked()[call] < past; call++) {
+    for (int call = 0; call < value.length && calls.invoked()[call] < lastEmptyRank; call++) {
       done.set(call);
     }
     return done.isEmpty()

@@ -14,15 +14,15 @@ public final class FirstContradictionFinder {
    * Searches backwards from a known contradiction, in growing steps.
    *
    * @param known rank of an event with a contradiction
-   * @param proven for an event with a contradiction, the rank of it or of an earlier one; empty for
-   *     others
+   * @param contradictionAt tests an event: returns the same or an earlier rank that has a
+   *     contradiction, or empty if the event has none
    */
-  public static int of(int known, IntFunction<OptionalInt> proven) {
+  public static int of(int known, IntFunction<OptionalInt> contradictionAt) {
     int low = 0;
     int high = known;
     for (int stride = 1; low < high; ) {
       int probe = Math.max(low, high - stride);
-      OptionalInt sooner = proven.apply(probe);
+      OptionalInt sooner = contradictionAt.apply(probe);
       if (sooner.isPresent()) {
         high = sooner.getAsInt();
         stride = Math.min(2 * stride, Math.max(1, (high - low + 1) / 2));
@@ -34,8 +34,8 @@ public final class FirstContradictionFinder {
     return high;
   }
 
-  /** Likewise, if the test only tells whether an event has a contradiction. */
-  public static int where(int known, IntPredicate contradicts) {
+  /** Like {@link #of}, for a test that only tells whether an event has a contradiction. */
+  public static int firstWhere(int known, IntPredicate contradicts) {
     return of(
         known, probe -> contradicts.test(probe) ? OptionalInt.of(probe) : OptionalInt.empty());
   }

@@ -21,11 +21,13 @@ public interface SpecializedAlgorithm {
   record Contradiction(BitSet core, Certificate certificate) {
 
     /**
-     * @param some the calls; {@link #NO_CALL} is ignored
+     * Creates a contradiction.
+     *
+     * @param involvedCalls the calls involved; {@link #NO_CALL} is ignored
      */
-    public static Contradiction of(Certificate certificate, int... some) {
+    public static Contradiction of(Certificate certificate, int... involvedCalls) {
       BitSet core = new BitSet();
-      IntStream.of(some).filter(call -> call != NO_CALL).forEach(core::set);
+      IntStream.of(involvedCalls).filter(call -> call != NO_CALL).forEach(core::set);
       return new Contradiction(core, certificate);
     }
 
@@ -59,17 +61,17 @@ public interface SpecializedAlgorithm {
    * Calls that an online check can forget, since no later call depends on them.
    *
    * @param calls the calls
-   * @param left what a read would find after them: later calls are then checked on an object that
-   *     begins with that; if empty, on one that begins as this one did
+   * @param resultingState what a read would return after these calls, which is the initial state
+   *     for checking later calls; if empty, the initial state stays the same
    */
-  record Forgettable(BitSet calls, Optional<Object> left) {
+  record Forgettable(BitSet calls, Optional<Object> resultingState) {
     public static final Forgettable NONE = new Forgettable(new BitSet(), Optional.empty());
   }
 
   /**
    * The calls that can be forgotten; to be called only if there is no contradiction.
    *
-   * @param rank of an event: from it on, calls may begin and return of which nothing is known yet
+   * @param rank the rank from which on yet unknown calls may begin and return
    */
   Forgettable forgettable(int rank);
 

@@ -20,7 +20,7 @@ import minos.history.Indices;
 public final class ValueLifetimes {
   public static final int NONE = SpecializedAlgorithm.NO_CALL;
 
-  private final DistinctValueCalls all;
+  private final DistinctValueCalls valueCalls;
   private final Calls calls;
   private final int limit;
 
@@ -33,23 +33,28 @@ public final class ValueLifetimes {
   private final Optional<Contradiction> contradiction;
 
   /**
+   * Matches each value with the call that took it.
+   *
    * @param limit the rank of the last visible event: calls that return later may or may not have
    *     happened
    */
-  public ValueLifetimes(DistinctValueCalls all, int limit) {
-    this.all = all;
+  public ValueLifetimes(DistinctValueCalls valueCalls, int limit) {
+    this.valueCalls = valueCalls;
     this.limit = limit;
-    calls = all.calls();
-    take = new int[all.put().length];
+    calls = valueCalls.calls();
+    take = new int[valueCalls.put().length];
     Arrays.fill(take, NONE);
-    contradiction = unfoundedOrTwice();
+    contradiction = matchTakes();
   }
 
-  /** Also uses what the calls that return after the last visible event will have returned. */
-  public ValueLifetimes withLaterTakes() {
-    for (int call = 0; call < all.value().length; call++) {
-      int value = all.value()[call];
-      if (value != NONE && !all.puts().get(call) && take[value] != call) {
+  /**
+   * Adds the results of takes that return after the last visible event; changes and returns this
+   * object.
+   */
+  public ValueLifetimes addLaterTakes() {
+    for (int call = 0; call < valueCalls.value().length; call++) {
+      int value = valueCalls.value()[call];
+      if (value != NONE && !valueCalls.puts().get(call) && take[value] != call) {
         if (take[value] != NONE) {
           takenAgain.set(take[value]);
           takenAgain.set(call);
@@ -64,15 +69,15 @@ public final class ValueLifetimes {
     return known == NONE || calls.returned()[call] < calls.returned()[known] ? call : known;
   }
 
-  private Optional<Contradiction> unfoundedOrTwice() {
-    for (int call = 0; call < all.value().length && calls.invoked()[call] <= limit; call++) {
-      int value = all.value()[call];
-      if (value != NONE && !all.puts().get(call) && ended(call) != Calls.NEVER) {
-        if (all.put()[value] == NONE || putBegan(value) > ended(call)) {
-          return Optional.of(all.unfounded(call));
+  private Optional<Contradiction> matchTakes() {
+    for (int call = 0; call < valueCalls.value().length && calls.invoked()[call] <= limit; call++) {
+      int value = valueCalls.value()[call];
+      if (value != NONE && !valueCalls.puts().get(call) && ended(call) != Calls.NEVER) {
+        if (valueCalls.put()[value] == NONE || putBegan(value) > ended(call)) {
+          return Optional.of(valueCalls.unfounded(call));
         }
         if (take[value] != NONE) {
-          return Optional.of(all.takenTwice(take[value], call));
+          return Optional.of(valueCalls.takenTwice(take[value], call));
         }
         take[value] = call;
       }
@@ -90,14 +95,14 @@ public final class ValueLifetimes {
     return Math.min(limit, calls.events().length - 1) + 1;
   }
 
-  /** The values that pass a test, of those of which at least the first event is visible. */
+  /** The values that pass a test and whose put began within the visible events. */
   public int[] values(IntPredicate test) {
     return Indices.where(
         take.length, value -> put(value) != NONE && putBegan(value) <= limit && test.test(value));
   }
 
   public int put(int value) {
-    return all.put()[value];
+    return valueCalls.put()[value];
   }
 
   public int take(int value) {
@@ -105,11 +110,11 @@ public final class ValueLifetimes {
   }
 
   public int putBegan(int value) {
-    return calls.invoked()[all.put()[value]];
+    return calls.invoked()[valueCalls.put()[value]];
   }
 
   public int putEnded(int value) {
-    return ended(all.put()[value]);
+    return ended(valueCalls.put()[value]);
   }
 
   /** When the call began that took the value; {@link Calls#NEVER} if there is none. */
@@ -127,13 +132,13 @@ public final class ValueLifetimes {
   }
 
   /**
-   * For each moment up to {@link #end}, how many of some values were certainly inside.
+   * For each moment up to {@link #end}, how many of the given values were certainly inside.
    *
-   * @param some each {@link #isCertainlyInside}
+   * @param values values that satisfy {@link #isCertainlyInside}
    */
-  public int[] inside(int[] some) {
+  public int[] countsByMoment(int[] values) {
     int[] changes = new int[end() + 1];
-    for (int value : some) {
+    for (int value : values) {
       changes[putEnded(value)]++;
       changes[Math.min(end(), takeBegan(value))]--;
     }
@@ -156,23 +161,23 @@ public final class ValueLifetimes {
   /** The calls that certainly found nothing to take. */
   public int[] emptyTakes() {
     return Indices.where(
-        calls.size(), call -> all.value()[call] == NONE && ended(call) != Calls.NEVER);
+        calls.size(), call -> valueCalls.value()[call] == NONE && ended(call) != Calls.NEVER);
   }
 
   /**
-   * Chooses the fewest of some values such that at each moment one of them was certainly inside.
-   * Returns none if there was a moment without any.
+   * Chooses a smallest subset of values such that at each moment one of them was certainly inside;
+   * empty if some moment is not covered.
    *
-   * @param some sorted by {@link #putEnded}
+   * @param values the candidates, sorted by {@link #putEnded}
    */
-  public int[] covering(int[] some, int from, int to) {
+  public int[] covering(int[] values, int from, int to) {
     IntStream.Builder chosen = IntStream.builder();
     int next = 0;
     for (int moment = from; moment < to; ) {
       int longest = NONE;
-      for (; next < some.length && putEnded(some[next]) <= moment; next++) {
-        if (longest == NONE || takeBegan(some[next]) > takeBegan(longest)) {
-          longest = some[next];
+      for (; next < values.length && putEnded(values[next]) <= moment; next++) {
+        if (longest == NONE || takeBegan(values[next]) > takeBegan(longest)) {
+          longest = values[next];
         }
       }
       if (longest == NONE || takeBegan(longest) <= moment) {
@@ -185,14 +190,14 @@ public final class ValueLifetimes {
   }
 
   /** The calls that put in and took out some values. */
-  public BitSet calls(int[] some) {
+  public BitSet calls(int[] values) {
     BitSet calls = new BitSet();
-    for (int value : some) {
+    for (int value : values) {
       calls.set(put(value));
       if (take[value] != NONE) {
         calls.set(take[value]);
       }
-      takenAgain.stream().filter(call -> all.value()[call] == value).forEach(calls::set);
+      takenAgain.stream().filter(call -> valueCalls.value()[call] == value).forEach(calls::set);
     }
     return calls;
   }
@@ -203,13 +208,13 @@ public final class ValueLifetimes {
   }
 
   /** Assumes that a call of unknown outcome took a value. */
-  public void assume(int value, int call) {
+  public void assumeTaken(int value, int call) {
     take[value] = call;
   }
 
   /** The last event at which one of these values was certainly taken. */
-  public int lastTaken(int[] some) {
-    return IntStream.of(some)
+  public int lastTaken(int[] values) {
+    return IntStream.of(values)
         .map(this::takeEnded)
         .filter(event -> event != Calls.NEVER)
         .max()
@@ -218,7 +223,7 @@ public final class ValueLifetimes {
 
   /** Returns a call and, if it took a value, also the call that had put this value in. */
   public BitSet callsWith(int call) {
-    int value = all.value()[call];
+    int value = valueCalls.value()[call];
     BitSet both = value == NONE ? new BitSet() : calls(new int[] {value});
     both.set(call);
     return both;

@@ -24,29 +24,37 @@ import minos.model.Model;
  * delta-atomicity, PODC 2011). With a limit in versions, a read may return one of the last states.
  * Both are exact, and all updates must be linearizable.
  *
- * @param allowance the beginning of each reason, which says what was allowed
- * @param age of reads; empty if the limit is in versions
+ * @param reasonPrefix the prefix of each reason, which states the allowed staleness
+ * @param maxAge the maximum staleness of reads; empty if the limit is in versions
  */
 public record BoundedStaleness(
-    String name, String allowance, Linearizability linear, Optional<Duration> age, Model<?> model)
+    String name,
+    String reasonPrefix,
+    Linearizability linear,
+    Optional<Duration> maxAge,
+    Model<?> model)
     implements Checker {
   public BoundedStaleness {
     linear = linear.named(name);
   }
 
   /**
-   * @param label the age in words: {@code 2s}
+   * Creates a checker that bounds staleness by time.
+   *
+   * @param label the formatted age: {@code 2s}
    */
-  public static BoundedStaleness byTime(Model<?> model, Duration age, String label) {
+  public static BoundedStaleness byTime(Model<?> model, Duration maxAge, String label) {
     return new BoundedStaleness(
         "bounded-staleness:" + label,
         "Even if reads may be " + label + " old: ",
         Linearizability.ofRecorded(model),
-        Optional.of(age),
+        Optional.of(maxAge),
         model);
   }
 
   /**
+   * Creates a checker that bounds staleness by versions.
+   *
    * @param versions how many changes a read may be behind
    */
   public static BoundedStaleness byVersions(Model<?> model, int versions) {
@@ -61,8 +69,9 @@ public record BoundedStaleness(
 
   @Override
   public Verdict check(Columns history, Budget budget) {
-    if (age.isEmpty()) {
-      return withAllowance(name, allowance, Verdicts.confirm(model, linear.check(history, budget)));
+    if (maxAge.isEmpty()) {
+      return withReasonPrefix(
+          name, reasonPrefix, Verdicts.unknownIfModelFailed(model, linear.check(history, budget)));
     }
     if (history.events() > 0 && history.time(0) == history.time(history.events() - 1)) {
       return Verdict.unknown(name, "Not checked: the history has no times.");
@@ -70,35 +79,37 @@ public record BoundedStaleness(
     try {
       IntPredicate isRead =
           op -> history.isOk(op) && model.onlyReads(CallsByObject.call(model, history, op));
-      Columns older = history.withEarlierBegins(isRead, age.get().toNanos());
-      return withAllowance(name, allowance, linear.check(older, budget));
+      Columns backdated = history.withEarlierBegins(isRead, maxAge.get().toNanos());
+      return withReasonPrefix(name, reasonPrefix, linear.check(backdated, budget));
     } catch (IllegalArgumentException e) {
       return Verdict.unknown(name, "Not checked: %s.".formatted(e.getMessage()));
     }
   }
 
-  static Verdict withAllowance(String name, String allowance, Verdict verdict) {
+  static Verdict withReasonPrefix(String name, String reasonPrefix, Verdict verdict) {
     if (!verdict.parts().isEmpty()) {
       return Verdict.of(
           name,
-          verdict.parts().stream().map(part -> withAllowance(name, allowance, part)).toList());
+          verdict.parts().stream()
+              .map(part -> withReasonPrefix(name, reasonPrefix, part))
+              .toList());
     }
     return new Verdict(
         verdict.validity(),
         verdict.checker(),
-        Reasons.map(verdict.reasons(), reason -> Reason.of(allowance, reason)),
+        Reasons.map(verdict.reasons(), reason -> Reason.of(reasonPrefix, reason)),
         List.of(),
-        verdict.counterexample().map(example -> withAllowance(allowance, example)));
+        verdict.counterexample().map(example -> withReasonPrefix(reasonPrefix, example)));
   }
 
-  private static Counterexample withAllowance(String allowance, Counterexample example) {
+  private static Counterexample withReasonPrefix(String reasonPrefix, Counterexample example) {
     return new Counterexample(
         example.refused(),
         example.possible(),
         new Certificate.Told(
             "too old a read",
             example.certificate().operations(),
-            Reason.of(allowance, ViolationExplainer.sentence(example.certificate())),
+            Reason.of(reasonPrefix, ViolationExplainer.sentence(example.certificate())),
             false));
   }
 }

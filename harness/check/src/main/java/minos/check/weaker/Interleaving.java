@@ -14,14 +14,14 @@ import minos.history.DenseNumbering;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The beginning of an order of all operations that keeps the order of each process. Operations can
- * be added and taken back.
+ * A prefix of an order of all operations that keeps the order of each process. Operations can be
+ * appended and undone.
  */
 final class Interleaving<S> {
   static final int NONE = -1;
   static final int FOREVER = Integer.MAX_VALUE;
 
-  private final OperationsByProcess<S> programs;
+  private final OperationsByProcess<S> history;
   private final int[] positions;
 
   /** The state of each object, by its number in {@link #states}. */
@@ -36,37 +36,37 @@ final class Interleaving<S> {
   private final int[] processes;
 
   private final int[] operations;
-  private final int[] before;
+  private final int[] statesBefore;
   private int size;
-  private int done;
-  private long high;
-  private long low;
+  private int okCount;
+  private long hashHigh;
+  private long hashLow;
 
   /**
-   * For each value of a register, the operations left that must find it, and those that leave it.
+   * For each value of a register, the remaining operations that must read it, and those that write
+   * it.
    */
-  private final Map<Held, NavigableSet<Integer>> finders = new HashMap<>();
+  private final Map<RegisterValue, NavigableSet<Integer>> readers = new HashMap<>();
 
-  private final Map<Held, NavigableSet<Integer>> leavers = new HashMap<>();
+  private final Map<RegisterValue, NavigableSet<Integer>> writers = new HashMap<>();
 
-  private record Held(int object, Optional<Object> value) {}
+  private record RegisterValue(int object, Optional<Object> value) {}
 
-  /**
-   * Stands for the positions of all processes and the states of all objects, by 128 bits of a hash.
-   */
-  record Fingerprint(long high, long low) {}
+  /** A 128-bit hash of the positions of all processes and the states of all objects. */
+  record Fingerprint(long hashHigh, long hashLow) {}
 
-  Interleaving(OperationsByProcess<S> programs) {
-    this.programs = programs;
-    positions = new int[programs.all().size()];
-    current = new int[programs.objects()];
-    Arrays.fill(current, number(programs.model().initial()));
-    processes = new int[programs.size()];
-    operations = new int[programs.size()];
-    before = new int[programs.size()];
-    programs
-        .all()
-        .forEach(program -> Arrays.stream(program).forEach(operation -> setLeft(operation, true)));
+  Interleaving(OperationsByProcess<S> history) {
+    this.history = history;
+    positions = new int[history.byProcess().size()];
+    current = new int[history.objects()];
+    Arrays.fill(current, number(history.model().initial()));
+    processes = new int[history.size()];
+    operations = new int[history.size()];
+    statesBefore = new int[history.size()];
+    history
+        .byProcess()
+        .forEach(
+            program -> Arrays.stream(program).forEach(operation -> setPending(operation, true)));
   }
 
   private int number(S state) {
@@ -80,26 +80,26 @@ final class Interleaving<S> {
 
   /** The next operation of a process; {@link #NONE} after its last one. */
   int next(int process) {
-    int[] program = programs.all().get(process);
+    int[] program = history.byProcess().get(process);
     return positions[process] < program.length ? program[positions[process]] : NONE;
   }
 
   /**
    * The number of the state after an operation, if it came now; {@link #NONE} if it does not fit.
    */
-  int after(int operation) {
-    return after(current[programs.object(operation)], operation);
+  int stateAfter(int operation) {
+    return stateAfter(current[history.object(operation)], operation);
   }
 
-  int after(int state, int operation) {
+  int stateAfter(int state, int operation) {
     int known = transitions.size();
-    int transition = transitions.of((long) state << 32 | programs.kind(operation));
+    int transition = transitions.of((long) state << 32 | history.kind(operation));
     if (transition == known) {
       targets = known == targets.length ? Arrays.copyOf(targets, 2 * known) : targets;
       targets[transition] =
-          programs
+          history
               .model()
-              .step(states.get(state), programs.call(operation))
+              .step(states.get(state), history.call(operation))
               .map(this::number)
               .orElse(NONE);
     }
@@ -107,23 +107,23 @@ final class Interleaving<S> {
   }
 
   boolean fits(int operation) {
-    return operation != NONE && after(operation) != NONE;
+    return operation != NONE && stateAfter(operation) != NONE;
   }
 
   /** Adds all reads that fit, which cannot do harm. */
   void addReads() {
     for (int process = 0; process < positions.length; process++) {
-      while (next(process) != NONE && programs.onlyReads(next(process)) && fits(next(process))) {
+      while (next(process) != NONE && history.onlyReads(next(process)) && fits(next(process))) {
         add(process);
       }
     }
   }
 
-  /** The next operations of all processes that must still come. */
-  int[] required() {
+  /** The next operation of each process, if it is ok and so must be in the order. */
+  int[] nextRequired() {
     return IntStream.range(0, positions.length)
         .map(this::next)
-        .filter(next -> next != NONE && programs.isOk(next))
+        .filter(next -> next != NONE && history.isOk(next))
         .toArray();
   }
 
@@ -137,61 +137,61 @@ final class Interleaving<S> {
     int operation = next(process);
     processes[size] = process;
     operations[size] = operation;
-    before[size++] = current[programs.object(operation)];
-    change(process, 1, operation, after(operation));
+    statesBefore[size++] = current[history.object(operation)];
+    change(process, 1, operation, stateAfter(operation));
   }
 
-  /** Takes back all operations after the first ones. */
+  /** Undoes operations until the order has the given length. */
   void shrinkTo(int length) {
     while (size > length) {
       int process = processes[--size];
-      change(process, -1, operations[size], before[size]);
+      change(process, -1, operations[size], statesBefore[size]);
     }
   }
 
-  private void change(int process, int by, int operation, int state) {
-    int object = programs.object(operation);
-    flip(operation);
-    flip(~((long) object << 32 | current[object]));
-    flip(~((long) object << 32 | state));
+  private void change(int process, int delta, int operation, int state) {
+    int object = history.object(operation);
+    toggleInHash(operation);
+    toggleInHash(~((long) object << 32 | current[object]));
+    toggleInHash(~((long) object << 32 | state));
     current[object] = state;
-    positions[process] += by;
-    done += programs.isOk(operation) ? by : 0;
-    setLeft(operation, by < 0);
+    positions[process] += delta;
+    okCount += history.isOk(operation) ? delta : 0;
+    setPending(operation, delta < 0);
   }
 
-  private void flip(long fact) {
+  private void toggleInHash(long fact) {
     SplittableRandom bits = new SplittableRandom(fact);
-    high ^= bits.nextLong();
-    low ^= bits.nextLong();
+    hashHigh ^= bits.nextLong();
+    hashLow ^= bits.nextLong();
   }
 
-  private void setLeft(int operation, boolean isLeft) {
-    programs
+  private void setPending(int operation, boolean isPending) {
+    history
         .access(operation)
         .ifPresent(access -> {
-          if (access.finds() && programs.isOk(operation)) {
-            set(finders, operation, access.found(), isLeft);
+          if (access.finds() && history.isOk(operation)) {
+            set(readers, operation, access.found(), isPending);
           }
           if (access.leaves()) {
-            set(leavers, operation, access.left(), isLeft);
+            set(writers, operation, access.left(), isPending);
           }
         });
   }
 
   private void set(
-      Map<Held, NavigableSet<Integer>> byValue,
+      Map<RegisterValue, NavigableSet<Integer>> byValue,
       int operation,
       @Nullable Object value,
-      boolean isLeft) {
-    NavigableSet<Integer> left =
+      boolean isPending) {
+    NavigableSet<Integer> pending =
         byValue.computeIfAbsent(
-            new Held(programs.object(operation), Optional.ofNullable(value)),
+            new RegisterValue(history.object(operation), Optional.ofNullable(value)),
             none -> new TreeSet<>());
-    if (isLeft) {
-      left.add(operation);
+    if (isPending) {
+      pending.add(operation);
     } else {
-      left.remove(operation);
+      pending.remove(operation);
     }
   }
 
@@ -200,26 +200,28 @@ final class Interleaving<S> {
    * end, if this update came now; {@link #FOREVER} if no other write brings the value back.
    */
   int delayCausedBy(int update) {
-    int object = programs.object(update);
-    if (!programs.areRegisters() || after(update) == current[object]) {
+    int object = history.object(update);
+    if (!history.areRegisters() || stateAfter(update) == current[object]) {
       return 0;
     }
-    Held held = new Held(object, ((Optional<?>) states.get(current[object])).map(value -> value));
-    Optional<Integer> finder = first(finders, held, update);
-    return finder.isEmpty()
+    RegisterValue registerValue =
+        new RegisterValue(object, ((Optional<?>) states.get(current[object])).map(value -> value));
+    Optional<Integer> reader = first(readers, registerValue, update);
+    return reader.isEmpty()
         ? 0
-        : first(leavers, held, update)
-            .map(leaver -> Math.max(0, programs.began(leaver) - programs.ended(finder.get())))
+        : first(writers, registerValue, update)
+            .map(writer -> Math.max(0, history.began(writer) - history.ended(reader.get())))
             .orElse(FOREVER);
   }
 
   private static Optional<Integer> first(
-      Map<Held, NavigableSet<Integer>> byValue, Held held, int except) {
-    NavigableSet<Integer> left = byValue.get(held);
-    if (left == null || left.isEmpty()) {
+      Map<RegisterValue, NavigableSet<Integer>> byValue, RegisterValue registerValue, int except) {
+    NavigableSet<Integer> pending = byValue.get(registerValue);
+    if (pending == null || pending.isEmpty()) {
       return Optional.empty();
     }
-    return Optional.ofNullable(left.first() == except ? left.higher(except) : left.first());
+    return Optional.ofNullable(
+        pending.first() == except ? pending.higher(except) : pending.first());
   }
 
   int size() {
@@ -227,12 +229,12 @@ final class Interleaving<S> {
   }
 
   /** The number of ok operations in the order. */
-  int done() {
-    return done;
+  int okCount() {
+    return okCount;
   }
 
   Fingerprint fingerprint() {
-    return new Fingerprint(high, low);
+    return new Fingerprint(hashHigh, hashLow);
   }
 
   /** About how much memory the known transitions take. */
@@ -241,7 +243,7 @@ final class Interleaving<S> {
   }
 
   /** The state of an operation's object, in words. */
-  String state(int operation) {
-    return programs.model().describe(states.get(current[programs.object(operation)]));
+  String describeState(int operation) {
+    return history.model().describe(states.get(current[history.object(operation)]));
   }
 }

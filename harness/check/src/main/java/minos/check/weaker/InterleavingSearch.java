@@ -16,7 +16,7 @@ import java.util.stream.IntStream;
  * that shows as wrong only many steps later.
  */
 final class InterleavingSearch<S> {
-  private static final int BYTES_A_CONFIGURATION = 80;
+  private static final int BYTES_PER_CONFIGURATION = 80;
 
   /** The result of the search. */
   enum Outcome {
@@ -28,38 +28,38 @@ final class InterleavingSearch<S> {
   /**
    * An ok operation that cannot come next.
    *
-   * @param state of its object, in words
+   * @param state a description of its object's state
    */
-  record Stuck(int operation, String state) {}
+  record BlockedOperation(int operation, String state) {}
 
   /**
-   * A configuration, and the processes whose updates are left to try from it.
+   * A configuration, and the processes whose updates remain to be tried from it.
    *
-   * @param size of the order up to there
+   * @param size the length of the order at this configuration
    */
   private record Branch(int size, Interleaving.Fingerprint from, Deque<Integer> processes) {}
 
-  private final OperationsByProcess<S> programs;
+  private final OperationsByProcess<S> history;
   private final Interleaving<S> order;
   private final long memoryBytes;
 
   private final Deque<Branch> path = new ArrayDeque<>();
-  private final Set<Interleaving.Fingerprint> dead = new HashSet<>();
+  private final Set<Interleaving.Fingerprint> deadEnds = new HashSet<>();
   private int furthest = -1;
-  private List<Stuck> stuck = List.of();
+  private List<BlockedOperation> blocked = List.of();
   private long configurations;
 
-  InterleavingSearch(OperationsByProcess<S> programs, long memoryBytes) {
-    this.programs = programs;
+  InterleavingSearch(OperationsByProcess<S> history, long memoryBytes) {
+    this.history = history;
     this.memoryBytes = memoryBytes;
-    order = new Interleaving<>(programs);
+    order = new Interleaving<>(history);
 
-    enter();
+    pushBranch();
   }
 
-  /** Goes on for some steps. */
+  /** Continues the search for at most the given number of steps. */
   Outcome run(int steps) {
-    for (int step = 0; !path.isEmpty() && order.done() < programs.required(); step++) {
+    for (int step = 0; !path.isEmpty() && order.okCount() < history.okCount(); step++) {
       if (step == steps || isOutOfMemory()) {
         return Outcome.STOPPED;
       }
@@ -68,39 +68,39 @@ final class InterleavingSearch<S> {
       order.shrinkTo(branch.size());
       if (!branch.processes().isEmpty()) {
         order.add(branch.processes().removeFirst());
-        enter();
+        pushBranch();
         continue;
       }
-      if (order.done() > furthest) {
-        furthest = order.done();
-        stuck =
-            Arrays.stream(order.required())
-                .mapToObj(next -> new Stuck(next, order.state(next)))
+      if (order.okCount() > furthest) {
+        furthest = order.okCount();
+        blocked =
+            Arrays.stream(order.nextRequired())
+                .mapToObj(next -> new BlockedOperation(next, order.describeState(next)))
                 .toList();
       }
 
-      dead.add(path.pop().from());
+      deadEnds.add(path.pop().from());
     }
     return path.isEmpty() ? Outcome.NONE : Outcome.FOUND;
   }
 
-  private void enter() {
+  private void pushBranch() {
     order.addReads();
-    if (!dead.contains(order.fingerprint())) {
+    if (!deadEnds.contains(order.fingerprint())) {
       Deque<Integer> updates = new ArrayDeque<>();
-      IntStream.range(0, programs.all().size())
+      IntStream.range(0, history.byProcess().size())
           .filter(process ->
               order.fits(order.next(process))
                   && order.delayCausedBy(order.next(process)) != Interleaving.FOREVER)
           .boxed()
-          .sorted(Comparator.comparingInt(process -> programs.ended(order.next(process))))
+          .sorted(Comparator.comparingInt(process -> history.ended(order.next(process))))
           .forEach(updates::add);
       path.push(new Branch(order.size(), order.fingerprint(), updates));
     }
   }
 
   boolean isOutOfMemory() {
-    return (long) dead.size() * BYTES_A_CONFIGURATION + order.bytes() > memoryBytes;
+    return (long) deadEnds.size() * BYTES_PER_CONFIGURATION + order.bytes() > memoryBytes;
   }
 
   long configurations() {
@@ -109,11 +109,11 @@ final class InterleavingSearch<S> {
 
   /** The largest number of ok operations that the search could put in order. */
   int furthest() {
-    return Math.max(furthest, order.done());
+    return Math.max(furthest, order.okCount());
   }
 
   /** For the longest order that was found, the next ok operation of each process. */
-  List<Stuck> stuck() {
-    return stuck;
+  List<BlockedOperation> blocked() {
+    return blocked;
   }
 }

@@ -34,12 +34,14 @@ final class OperationsByProcess<S> {
 
   private final Map<Call, Integer> kindOf = new HashMap<>();
   private boolean areRegisters;
-  private final List<int[]> programs = new ArrayList<>();
+  private final List<int[]> sequences = new ArrayList<>();
   private int size;
-  private int required;
+  private int okCount;
 
   /**
-   * @throws IllegalArgumentException if the model does not know an operation; names it
+   * Groups the operations by process.
+   *
+   * @throws IllegalArgumentException if the model does not know an operation; the message names it
    */
   OperationsByProcess(Model<S> model, Columns columns) {
     this.model = model;
@@ -53,21 +55,22 @@ final class OperationsByProcess<S> {
       if (columns.isFailed(operation)) {
         continue;
       }
-      ask(operation);
+      classify(operation);
       if (isOk(operation) || !onlyReads[operation]) {
         byProcess
             .computeIfAbsent(columns.process(operation), none -> new ArrayList<>())
             .add(operation);
         size++;
-        required += isOk(operation) ? 1 : 0;
+        okCount += isOk(operation) ? 1 : 0;
       }
     }
     byProcess
         .values()
-        .forEach(program -> programs.add(program.stream().mapToInt(Integer::intValue).toArray()));
+        .forEach(
+            sequence -> sequences.add(sequence.stream().mapToInt(Integer::intValue).toArray()));
   }
 
-  private void ask(int operation) {
+  private void classify(int operation) {
     Call call = CallsByObject.call(model, columns, operation);
     onlyReads[operation] = CallsByObject.onlyReads(model, call, columns, operation);
     calls[operation] = call;
@@ -85,13 +88,13 @@ final class OperationsByProcess<S> {
   }
 
   /** The number of ok operations; an order must contain all of them. */
-  int required() {
-    return required;
+  int okCount() {
+    return okCount;
   }
 
   /** For each process, its operations. */
-  List<int[]> all() {
-    return programs;
+  List<int[]> byProcess() {
+    return sequences;
   }
 
   int objects() {
@@ -120,25 +123,25 @@ final class OperationsByProcess<S> {
   }
 
   /**
-   * An operation on a register that needs a value which no write leaves: it is not the initial one,
-   * or the process has already seen another one.
+   * The first operation that needs a register value which nobody writes, and which either is not
+   * the initial value or comes after its process has seen another value.
    */
-  OptionalInt firstUnfounded() {
-    Set<List<Object>> left = new HashSet<>();
-    programs.stream()
+  OptionalInt firstImpossibleRead() {
+    Set<List<Object>> written = new HashSet<>();
+    sequences.stream()
         .flatMapToInt(Arrays::stream)
         .forEach(one ->
             access(one)
                 .filter(Access::leaves)
-                .ifPresent(write -> left.add(version(one, write.left()))));
-    return programs.stream()
-        .flatMapToInt(program -> {
+                .ifPresent(write -> written.add(version(one, write.left()))));
+    return sequences.stream()
+        .flatMapToInt(sequence -> {
           Set<Integer> changed = new HashSet<>();
-          for (int one : program) {
+          for (int one : sequence) {
             Access access = access(one).filter(unused -> isOk(one)).orElse(Access.NONE);
             boolean isInitial = Optional.ofNullable(access.found()).equals(model.initial());
             if (access.finds()
-                && !left.contains(version(one, access.found()))
+                && !written.contains(version(one, access.found()))
                 && (!isInitial || changed.contains(object(one)))) {
               return IntStream.of(one);
             }
@@ -151,7 +154,7 @@ final class OperationsByProcess<S> {
         .min();
   }
 
-  /** Stands for a value of an operation's object. */
+  /** A map key for a value of an operation's object. */
   List<Object> version(int operation, @Nullable Object value) {
     return List.of(object(operation), Optional.ofNullable(value));
   }

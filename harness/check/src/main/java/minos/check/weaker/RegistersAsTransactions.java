@@ -42,49 +42,51 @@ final class RegistersAsTransactions {
 
   private RegistersAsTransactions() {}
 
-  /** The verdict; empty if the objects are others, values repeat, or the check cannot decide. */
+  /**
+   * The verdict; empty if the objects are not registers, values repeat, or the check cannot decide.
+   */
   static Optional<Verdict> check(
-      String name, OperationsByProcess<?> programs, Columns history, Budget budget) {
-    if (!programs.areRegisters()
-        || !(programs.model() instanceof OneValue model)
-        || !areDistinct(programs, model)) {
+      String name, OperationsByProcess<?> byProcess, Columns history, Budget budget) {
+    if (!byProcess.areRegisters()
+        || !(byProcess.model() instanceof OneValue model)
+        || !areDistinct(byProcess, model)) {
       return Optional.empty();
     }
-    Columns columns = transactions(programs, history);
+    Columns columns = transactions(byProcess, history);
     InitialValues initial = new InitialValues(model.initial().orElse(null), NilReads.ABSENT);
     Transactions transactions =
         TransactionParser.parse(columns, IntStream.range(0, columns.size()), initial, "operation");
-    BooleanSupplier isOver = budget.startTimer();
-    if (!transactions.read() || isOver.getAsBoolean()) {
+    BooleanSupplier isTimedOut = budget.startTimer();
+    if (!transactions.hasReads() || isTimedOut.getAsBoolean()) {
       return Optional.empty();
     }
-    return switch (IsolationResult.of(transactions, LEVEL, isOver)) {
+    return switch (IsolationResult.of(transactions, LEVEL, isTimedOut)) {
       case IsolationResult.Valid valid -> Optional.of(Verdict.valid(name));
-      case IsolationResult.Broken broken ->
-          Optional.of(Verdicts.invalid(name, reason(broken.anomalies().getFirst())));
+      case IsolationResult.Violated violated ->
+          Optional.of(Verdicts.invalid(name, reason(violated.anomalies().getFirst())));
       case IsolationResult.Undecided undecided -> Optional.empty();
     };
   }
 
   private static Reason reason(FoundAnomaly found) {
     return Reason.of("%s %s: %s.")
-        .formatted(SequentialConsistency.NO_ORDER, found.anomaly().name(), found.words());
+        .formatted(SequentialConsistency.NO_ORDER, found.anomaly().name(), found.description());
   }
 
-  private static IntStream operations(OperationsByProcess<?> programs) {
-    return programs.all().stream().flatMapToInt(Arrays::stream);
+  private static IntStream operations(OperationsByProcess<?> byProcess) {
+    return byProcess.byProcess().stream().flatMapToInt(Arrays::stream);
   }
 
-  private static boolean areDistinct(OperationsByProcess<?> programs, OneValue model) {
+  private static boolean areDistinct(OperationsByProcess<?> byProcess, OneValue model) {
     Set<List<Object>> written = new HashSet<>();
     return !(model.initial().orElse(null) instanceof Map)
-        && operations(programs)
+        && operations(byProcess)
             .allMatch(operation -> {
-              Access access = programs.access(operation).orElseThrow();
+              Access access = byProcess.access(operation).orElseThrow();
               return !(access.found() instanceof List)
                   && (!access.leaves()
                       || (!Optional.ofNullable(access.left()).equals(model.initial())
-                          && written.add(programs.version(operation, access.left()))));
+                          && written.add(byProcess.version(operation, access.left()))));
             });
   }
 
@@ -92,29 +94,29 @@ final class RegistersAsTransactions {
    * The ok operations, and those of unknown outcome whose values they depend on; the rest need not
    * happen.
    */
-  private static BitSet happened(OperationsByProcess<?> programs) {
+  private static BitSet tookEffect(OperationsByProcess<?> byProcess) {
     Map<List<Object>, Integer> unknown = new HashMap<>();
-    operations(programs)
-        .filter(one -> !programs.isOk(one))
+    operations(byProcess)
+        .filter(one -> !byProcess.isOk(one))
         .forEach(one ->
-            unknown.put(programs.version(one, programs.access(one).orElseThrow().left()), one));
-    BitSet happened = new BitSet();
-    for (int ok : operations(programs).filter(programs::isOk).toArray()) {
+            unknown.put(byProcess.version(one, byProcess.access(one).orElseThrow().left()), one));
+    BitSet tookEffect = new BitSet();
+    for (int ok : operations(byProcess).filter(byProcess::isOk).toArray()) {
       for (Integer next = ok; next != null; ) {
-        happened.set(next);
-        Access access = programs.access(next).orElseThrow();
-        next = access.finds() ? unknown.remove(programs.version(next, access.found())) : null;
+        tookEffect.set(next);
+        Access access = byProcess.access(next).orElseThrow();
+        next = access.finds() ? unknown.remove(byProcess.version(next, access.found())) : null;
       }
     }
-    return happened;
+    return tookEffect;
   }
 
-  private static Columns transactions(OperationsByProcess<?> programs, Columns history) {
-    BitSet happened = happened(programs);
+  private static Columns transactions(OperationsByProcess<?> byProcess, Columns history) {
+    BitSet tookEffect = tookEffect(byProcess);
     ColumnsBuilder transactions = new ColumnsBuilder();
     for (int event = 0; event < history.events(); event++) {
       int number = history.event(event) >> 1;
-      if (happened.get(number)) {
+      if (tookEffect.get(number)) {
         Operation operation = history.operation(number);
         Op op =
             (history.event(event) & 1) == 0
@@ -125,10 +127,10 @@ final class RegistersAsTransactions {
                 op,
                 op.index(),
                 op.type() == Op.Type.INVOKE,
-                programs.access(number).orElseThrow()));
+                byProcess.access(number).orElseThrow()));
       }
     }
-    happened.stream()
+    tookEffect.stream()
         .filter(number -> history.completed(number) == Columns.NEVER)
         .forEach(open ->
             transactions.add(
@@ -136,11 +138,11 @@ final class RegistersAsTransactions {
                     history.operation(open).invocation(),
                     transactions.nextIndex(),
                     false,
-                    programs.access(open).orElseThrow())));
+                    byProcess.access(open).orElseThrow())));
     return transactions.columns();
   }
 
-  private static Op transaction(Op op, long index, boolean begins, Access access) {
+  private static Op transaction(Op op, long index, boolean isInvocation, Access access) {
     Object key = Objects.requireNonNullElse(op.key(), "the register");
     List<List<@Nullable Object>> steps = new ArrayList<>();
     if (access.finds()) {
@@ -150,6 +152,13 @@ final class RegistersAsTransactions {
       steps.add(Arrays.asList("w", key, access.left()));
     }
     return new Op(
-        index, 0, op.process(), begins ? Op.Type.INVOKE : Op.Type.OK, "txn", null, steps, Map.of());
+        index,
+        0,
+        op.process(),
+        isInvocation ? Op.Type.INVOKE : Op.Type.OK,
+        "txn",
+        null,
+        steps,
+        Map.of());
   }
 }

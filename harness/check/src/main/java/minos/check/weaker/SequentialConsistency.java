@@ -30,7 +30,7 @@ public record SequentialConsistency(Model<?> model) implements Checker {
 
   private static final String NAME = "sequential";
 
-  private static final int STEPS_A_TURN = 1024;
+  private static final int STEPS_PER_TURN = 1024;
   private static final int TURNS_WITHOUT_MEMORY = 100;
 
   @Override
@@ -41,41 +41,43 @@ public record SequentialConsistency(Model<?> model) implements Checker {
   @Override
   public Verdict check(Columns history, Budget budget) {
     try {
-      return Verdicts.confirm(model, check(model, history, budget));
+      return Verdicts.unknownIfModelFailed(model, check(model, history, budget));
     } catch (IllegalArgumentException | ArithmeticException e) {
       return Verdict.unknown(NAME, "Not checked: %s.".formatted(e.getMessage()));
     }
   }
 
   private static <S> Verdict check(Model<S> model, Columns history, Budget budget) {
-    OperationsByProcess<S> programs = new OperationsByProcess<>(model, history);
-    if (programs.size() == 0) {
+    OperationsByProcess<S> byProcess = new OperationsByProcess<>(model, history);
+    if (byProcess.size() == 0) {
       return history.isEmpty()
           ? Verdict.unknown(NAME, "Not checked: the history has no client operations.")
           : Verdict.valid(NAME);
     }
-    OptionalInt unfounded = programs.firstUnfounded();
-    if (unfounded.isPresent()) {
+    OptionalInt impossibleRead = byProcess.firstImpossibleRead();
+    if (impossibleRead.isPresent()) {
       return Verdicts.invalid(
           NAME,
           Reason.of(
                   "%s Nobody wrote the value that %s needs, and it cannot have been the initial one"
                       + " by then.")
-              .formatted(NO_ORDER, describe(history, programs, unfounded.getAsInt())));
+              .formatted(NO_ORDER, describe(history, byProcess, impossibleRead.getAsInt())));
     }
-    long begun = budget.nanoClock().getAsLong();
+    long startNanos = budget.nanoClock().getAsLong();
     Budget quarter = within(budget, budget.time().dividedBy(4));
     if (Linearizability.ofRecorded(model).brief().check(history, quarter).validity()
         == Validity.VALID) {
       return Verdict.valid(NAME);
     }
     return RegistersAsTransactions.check(
-            NAME, programs, history, within(budget, budget.time().dividedBy(2)))
+            NAME, byProcess, history, within(budget, budget.time().dividedBy(2)))
         .orElseGet(() ->
             search(
-                programs,
+                byProcess,
                 history,
-                within(budget, budget.time().minusNanos(budget.nanoClock().getAsLong() - begun))));
+                within(
+                    budget,
+                    budget.time().minusNanos(budget.nanoClock().getAsLong() - startNanos))));
   }
 
   private static Budget within(Budget budget, Duration time) {
@@ -83,50 +85,52 @@ public record SequentialConsistency(Model<?> model) implements Checker {
   }
 
   /** Decides by the two searches alone, which take turns. */
-  static <S> Verdict search(OperationsByProcess<S> programs, Columns history, Budget budget) {
-    BooleanSupplier isOver = budget.startTimer();
-    InterleavingSearch<S> complete =
-        new InterleavingSearch<>(programs, budget.limits().memoryBytes());
-    CommitTimeSearch<S> guessing = new CommitTimeSearch<>(programs);
+  static <S> Verdict search(OperationsByProcess<S> byProcess, Columns history, Budget budget) {
+    BooleanSupplier isTimedOut = budget.startTimer();
+    InterleavingSearch<S> exhaustiveSearch =
+        new InterleavingSearch<>(byProcess, budget.limits().memoryBytes());
+    CommitTimeSearch<S> heuristicSearch = new CommitTimeSearch<>(byProcess);
     String why = "The check ran out of time; raise --check-budget";
     // If one search has no memory left, the other goes on for a while.
     int turnsLeft = TURNS_WITHOUT_MEMORY;
     do {
-      InterleavingSearch.Outcome outcome = complete.run(STEPS_A_TURN);
+      InterleavingSearch.Outcome outcome = exhaustiveSearch.run(STEPS_PER_TURN);
       if (outcome == InterleavingSearch.Outcome.NONE) {
-        return refused(history, programs, complete);
+        return invalidVerdict(history, byProcess, exhaustiveSearch);
       }
-      if (outcome == InterleavingSearch.Outcome.FOUND || guessing.run(STEPS_A_TURN * 4)) {
+      if (outcome == InterleavingSearch.Outcome.FOUND || heuristicSearch.run(STEPS_PER_TURN * 4)) {
         return Verdict.valid(NAME);
       }
-      if (complete.isOutOfMemory() && --turnsLeft == 0) {
+      if (exhaustiveSearch.isOutOfMemory() && --turnsLeft == 0) {
         why = "The check ran out of memory; raise --check-memory";
       }
-    } while (turnsLeft > 0 && !isOver.getAsBoolean());
+    } while (turnsLeft > 0 && !isTimedOut.getAsBoolean());
     return Verdict.unknown(
         NAME,
         "%s, or test with fewer processes. %,d configurations were tried; of %,d operations at most %,d were put in order."
             .formatted(
                 why,
-                complete.configurations(),
-                programs.required(),
-                Math.max(complete.furthest(), guessing.furthest())));
+                exhaustiveSearch.configurations(),
+                byProcess.okCount(),
+                Math.max(exhaustiveSearch.furthest(), heuristicSearch.furthest())));
   }
 
-  private static Reason describe(Columns history, OperationsByProcess<?> programs, int number) {
+  private static Reason describe(Columns history, OperationsByProcess<?> byProcess, int number) {
     Operation operation = history.operation(number);
     String key = operation.key() == null ? "" : " of key " + operation.key();
     return Reason.naming(
-        operation, operation.f() + key + " with value " + programs.call(number).result(), "");
+        operation, operation.f() + key + " with value " + byProcess.call(number).result(), "");
   }
 
-  private static <S> Verdict refused(
-      Columns history, OperationsByProcess<S> programs, InterleavingSearch<S> search) {
+  private static <S> Verdict invalidVerdict(
+      Columns history, OperationsByProcess<S> byProcess, InterleavingSearch<S> search) {
     List<Reason> stuck =
-        search.stuck().stream()
+        search.blocked().stream()
             .map(one ->
                 Reason.of(
-                    describe(history, programs, one.operation()), " finds the state ", one.state()))
+                    describe(history, byProcess, one.operation()),
+                    " finds the state ",
+                    one.state()))
             .toList();
     return Verdicts.invalid(
         NAME,
@@ -134,6 +138,6 @@ public record SequentialConsistency(Model<?> model) implements Checker {
                 "%s The longest beginning of such an order that may lead on has %,d of %,d"
                     + " operations; after it, %s.")
             .formatted(
-                NO_ORDER, search.furthest(), programs.required(), Reason.join(", and ", stuck)));
+                NO_ORDER, search.furthest(), byProcess.okCount(), Reason.join(", and ", stuck)));
   }
 }

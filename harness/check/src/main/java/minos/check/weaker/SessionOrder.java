@@ -13,9 +13,9 @@ import minos.history.Columns;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds a read that goes back behind what its client has already seen of an object. A session is a
- * process while it stays at one node. It reports only what is certain: a register goes back if its
- * older value was written before the write of the newer one began.
+ * Finds a read that returns an older state than its client has already seen. A session is a process
+ * while it stays at one node. Only certain violations are reported: a register value is older than
+ * another if its write ended before the other's write began.
  */
 final class SessionOrder {
   private static final Set<String> WRITES = Set.of("write", "put");
@@ -23,23 +23,25 @@ final class SessionOrder {
   private final Columns history;
   private final IntPredicate isRead;
 
-  /** When the changes that may have left a value in a register began and ended. */
-  private final Map<State, Span> sources = new HashMap<>();
+  /** For each register value, the interval that spans all writes that may have produced it. */
+  private final Map<State, Span> writeSpans = new HashMap<>();
 
   /** The counters that some client has tried to lower. */
-  private final Set<Integer> lowered = new HashSet<>();
+  private final Set<Integer> decrementedCounters = new HashSet<>();
 
   private final Set<Integer> counters = new HashSet<>();
 
   private record State(int key, @Nullable Object value) {}
 
-  /** By the numbers of events. */
-  private record Span(int firstBegin, int lastEnd) {
+  /** An interval of event numbers. */
+  private record Span(int firstInvocation, int lastCompletion) {
     /** The initial value is there before anything begins. */
     static final Span INITIAL = new Span(-1, -1);
 
-    Span and(Span other) {
-      return new Span(Math.min(firstBegin, other.firstBegin), Math.max(lastEnd, other.lastEnd));
+    Span union(Span other) {
+      return new Span(
+          Math.min(firstInvocation, other.firstInvocation),
+          Math.max(lastCompletion, other.lastCompletion));
     }
   }
 
@@ -51,20 +53,21 @@ final class SessionOrder {
     this.isRead = isRead;
     for (int op = 0; op < history.size(); op++) {
       int key = history.key(op);
-      sources.putIfAbsent(new State(key, null), Span.INITIAL);
+      writeSpans.putIfAbsent(new State(key, null), Span.INITIAL);
       if (f(op).equals("add")) {
         counters.add(key);
         if (argument(op) instanceof Long amount && amount < 0) {
-          lowered.add(key);
+          decrementedCounters.add(key);
         }
       } else if (!history.isFailed(op) && setsRegister(op)) {
         int end = history.isOk(op) ? history.completed(op) : Integer.MAX_VALUE;
-        sources.merge(new State(key, state(op)), new Span(history.invoked(op), end), Span::and);
+        writeSpans.merge(
+            new State(key, state(op)), new Span(history.invoked(op), end), Span::union);
       }
     }
   }
 
-  /** The first, as a sentence. */
+  /** Describes the first violation in a sentence; empty if there is none. */
   Optional<Reason> violation() {
     Map<Integer, Session> sessions = new HashMap<>();
     for (int op = 0; op < history.size(); op++) {
@@ -80,7 +83,7 @@ final class SessionOrder {
       List<Integer> seen = session.seen.computeIfAbsent(history.key(op), any -> new ArrayList<>());
       if (isRead.test(op)) {
         for (int before : seen) {
-          if (goesBack(before, op)) {
+          if (isOlderThanSeen(before, op)) {
             return Optional.of(sentence(before, op));
           }
         }
@@ -91,7 +94,7 @@ final class SessionOrder {
     return Optional.empty();
   }
 
-  private boolean goesBack(int before, int read) {
+  private boolean isOlderThanSeen(int before, int read) {
     int key = history.key(read);
     Object found = state(read);
     if (found instanceof List<?> elements) {
@@ -100,25 +103,26 @@ final class SessionOrder {
           : Set.of("add", "append").contains(f(before)) && !elements.contains(argument(before));
     }
     if (counters.contains(key)) {
-      return !lowered.contains(key)
+      return !decrementedCounters.contains(key)
           && isRead.test(before)
           && state(before) instanceof Long known
           && found instanceof Long now
           && now < known;
     }
-    Span older = sources.get(new State(key, found));
-    Span newer = sources.get(new State(key, state(before)));
+    Span older = writeSpans.get(new State(key, found));
+    Span newer = writeSpans.get(new State(key, state(before)));
     return older != null
         && newer != null
         && (isRead.test(before) || setsRegister(before))
-        && older.lastEnd < (isRead.test(before) ? newer.firstBegin : history.invoked(before));
+        && older.lastCompletion
+            < (isRead.test(before) ? newer.firstInvocation : history.invoked(before));
   }
 
   private boolean setsRegister(int op) {
     return WRITES.contains(f(op)) || f(op).equals("cas") || f(op).equals("delete");
   }
 
-  /** What a read has found, or a change of a register has left. */
+  /** The value that a read returned, or that a change wrote to a register. */
   private @Nullable Object state(int op) {
     if (isRead.test(op)) {
       return history.values().get(history.result(op));

@@ -13,27 +13,27 @@ import minos.model.Model;
  *
  * @param versions how many changes a read may be behind
  */
-record StaleReadModel<S>(Model<S> model, int versions) implements DerivedModel<List<S>> {
+record StaleReadModel<S>(Model<S> baseModel, int versions) implements DerivedModel<List<S>> {
 
   @Override
   public String name() {
-    return model.name();
+    return baseModel.name();
   }
 
   /** The states that a read may return; the current one is the last. */
   @Override
   public List<S> initial() {
-    return List.of(model.initial());
+    return List.of(baseModel.initial());
   }
 
   @Override
   public Optional<List<S>> step(List<S> states, Call call) {
-    if (model.onlyReads(call)) {
-      return states.stream().anyMatch(state -> model.step(state, call).isPresent())
+    if (baseModel.onlyReads(call)) {
+      return states.stream().anyMatch(state -> baseModel.step(state, call).isPresent())
           ? Optional.of(states)
           : Optional.empty();
     }
-    return model.step(states.getLast(), call).map(next -> after(states, next));
+    return baseModel.step(states.getLast(), call).map(next -> after(states, next));
   }
 
   private List<S> after(List<S> states, S next) {
@@ -47,23 +47,25 @@ record StaleReadModel<S>(Model<S> model, int versions) implements DerivedModel<L
 
   @Override
   public boolean needsProcess() {
-    return model.needsProcess();
+    return baseModel.needsProcess();
   }
 
   @Override
   public boolean onlyReads(Call call) {
-    return model.onlyReads(call);
+    return baseModel.onlyReads(call);
   }
 
   @Override
   public String describe(List<S> states) {
     return states.size() == 1
-        ? model.describe(states.getLast())
+        ? baseModel.describe(states.getLast())
         : "%s (before: %s)"
             .formatted(
-                model.describe(states.getLast()),
+                baseModel.describe(states.getLast()),
                 String.join(
                     ", ",
-                    states.subList(0, states.size() - 1).stream().map(model::describe).toList()));
+                    states.subList(0, states.size() - 1).stream()
+                        .map(baseModel::describe)
+                        .toList()));
   }
 }

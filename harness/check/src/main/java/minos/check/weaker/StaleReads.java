@@ -13,9 +13,10 @@ import minos.history.Columns;
 
 /**
  * Checks a store whose reads may return any state that an object once had. Changes must be
- * linearizable, and the {@linkplain #FINAL final reads} must show all that were acknowledged.
+ * linearizable, and the {@linkplain #FINAL final reads} must reflect all acknowledged changes.
  *
- * @param keepsSessions whether a client must also never go back; see {@link SessionOrder}
+ * @param keepsSessions whether a client must also never read an older state than it has seen; see
+ *     {@link SessionOrder}
  */
 public record StaleReads(Linearizability linear, boolean keepsSessions) implements Checker {
   /** The field that marks the reads which begin when the nodes have had the time to agree. */
@@ -51,7 +52,7 @@ public record StaleReads(Linearizability linear, boolean keepsSessions) implemen
   }
 
   /**
-   * A stale read counts as if it had begun with the run. The final ones count as if they had begun
+   * A stale read counts as invoked at the start of the run. The final reads count as invoked
    * together, since a change of unknown outcome may still reach one node after the other.
    */
   private Verdict checkStates(Columns history, IntPredicate isRead, Budget budget) {
@@ -61,15 +62,15 @@ public record StaleReads(Linearizability linear, boolean keepsSessions) implemen
             .findFirst()
             .orElse(history.size());
     // A node that had no time to catch up may still be read after the first final read.
-    Columns older =
+    Columns backdated =
         history
             .withBeginsAt(
                 op -> isRead.test(op) && isFinal(history, op),
                 op -> history.time(history.invoked(firstFinal)))
             .withBeginsAt(op -> isRead.test(op) && !isFinal(history, op), op -> Long.MIN_VALUE);
     Verdict verdict =
-        BoundedStaleness.withAllowance(
-            name(), "Even if reads may be stale: ", linear.named(name()).check(older, budget));
+        BoundedStaleness.withReasonPrefix(
+            name(), "Even if reads may be stale: ", linear.named(name()).check(backdated, budget));
     boolean needsFinalReads = IntStream.range(0, history.size()).anyMatch(isRead);
     return verdict.validity() == Validity.VALID && needsFinalReads && firstFinal == history.size()
         ? Verdict.unknown(

@@ -11,32 +11,32 @@ import minos.history.write.JsonLines;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes histories as CSV: a header, then one event per row, with a column for each further field.
- * Texts that spreadsheets would calculate, such as {@code =1+1}, are written as JSON strings.
+ * Writes histories as CSV: a header, then one event per row, with a column for each extra field.
+ * Strings that spreadsheets would evaluate, such as {@code =1+1}, are written as JSON strings.
  */
 final class CsvWriter implements OpWriter {
 
-  private final List<String> further;
+  private final List<String> extraColumns;
 
   CsvWriter(Columns columns) {
     TreeSet<String> names = new TreeSet<>();
     columns.<RuntimeException>forEachOp(op -> names.addAll(op.extra().keySet()));
-    further = List.copyOf(names);
+    extraColumns = List.copyOf(names);
   }
 
   @Override
-  public String head() {
+  public String header() {
     List<String> names = new ArrayList<>(CsvSyntax.COLUMNS);
-    names.addAll(further);
+    names.addAll(extraColumns);
     return row(names.stream().map(CsvWriter::name).toList());
   }
 
   @Override
   public String line(Op op) throws NotRepresentableException {
     for (String name : op.extra().keySet()) {
-      String read = name.strip();
-      if (read.isEmpty()
-          || !read.equals(name)
+      String stripped = name.strip();
+      if (stripped.isEmpty()
+          || !stripped.equals(name)
           || CsvSyntax.isQuotedFormula(name)
           || CsvSyntax.COLUMNS.contains(name.toLowerCase(Locale.ROOT))) {
         throw new NotRepresentableException(op, "CSV cannot have a column named '" + name + "'");
@@ -58,7 +58,7 @@ final class CsvWriter implements OpWriter {
     cells.add(name(op.f()));
     cells.add(cell(op.key()));
     cells.add(cell(op.value()));
-    further.forEach(name -> cells.add(cell(op.extra().get(name))));
+    extraColumns.forEach(name -> cells.add(cell(op.extra().get(name))));
     return row(cells);
   }
 

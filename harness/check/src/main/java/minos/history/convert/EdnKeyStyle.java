@@ -21,12 +21,13 @@ enum EdnKeyStyle {
     if (!hasKeys(columns)) {
       return columns.looksLikeTuples() ? FIELDS : NONE;
     }
-    boolean named =
+    boolean areKeysValid =
         IntStream.range(0, columns.keys())
             .allMatch(key -> IndependentTuples.isKey(columns.keyAt(key)));
-    boolean plain =
-        IntStream.range(0, columns.size()).noneMatch(operation -> isOddCas(columns, operation));
-    return named && plain ? TUPLES : FIELDS;
+    boolean areCasArgumentsPairs =
+        IntStream.range(0, columns.size())
+            .noneMatch(operation -> isCasWithoutPair(columns, operation));
+    return areKeysValid && areCasArgumentsPairs ? TUPLES : FIELDS;
   }
 
   /**
@@ -36,7 +37,7 @@ enum EdnKeyStyle {
     return hasKeys(columns) ? TUPLES : NONE;
   }
 
-  /** What EDN has as the value of an op: for clients, this style may add the key. */
+  /** The EDN value of an op; with {@link #TUPLES}, a client's value is paired with its key. */
   @Nullable Object withKey(Op op, @Nullable Object value) {
     return this == TUPLES && !op.isByNemesis() ? Arrays.asList(op.key(), value) : value;
   }
@@ -49,7 +50,7 @@ enum EdnKeyStyle {
    * Whether the argument of a cas is no pair, so that readers would take {@code [key value]} for
    * {@code [old new]}.
    */
-  private static boolean isOddCas(Columns columns, int operation) {
+  private static boolean isCasWithoutPair(Columns columns, int operation) {
     return columns.fAt(columns.f(operation)).equals("cas")
         && !(columns.values().get(columns.argument(operation)) instanceof List<?> pair
             && pair.size() == 2);

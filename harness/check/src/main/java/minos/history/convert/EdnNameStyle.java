@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * of maps.
  */
 enum EdnNameStyle {
-  /** Names are strings, like every text of Minos. */
+  /** Names are strings, as everywhere in Minos. */
   STRINGS,
   /** Names are keywords, and numbers are numbers, as in Jepsen's workloads. */
   KEYWORDS,

@@ -40,19 +40,19 @@ public final class EdnText {
       case String text -> append(text, out);
       case BigInteger number -> out.append(number).append('N');
       case List<?> list -> {
-        String between = "[";
+        String separator = "[";
         for (Object element : list) {
-          append(element, out.append(between));
-          between = " ";
+          append(element, out.append(separator));
+          separator = " ";
         }
         out.append(list.isEmpty() ? "[]" : "]");
       }
       case Map<?, ?> map -> {
-        String between = "{";
+        String separator = "{";
         for (Map.Entry<?, ?> entry : map.entrySet()) {
-          append(entry.getKey(), out.append(between));
+          append(entry.getKey(), out.append(separator));
           append(entry.getValue(), out.append(' '));
-          between = ", ";
+          separator = ", ";
         }
         out.append(map.isEmpty() ? "{}" : "}");
       }

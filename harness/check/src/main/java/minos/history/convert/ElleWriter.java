@@ -6,8 +6,9 @@ import minos.history.IndependentTuples;
 import minos.history.Op;
 
 /**
- * Writes transactions in the form that Elle accepts: {@code [[:append 3 1] [:r 4 nil]]}. Those
- * without a completion get one of unknown outcome at the end, since Elle ignores them otherwise.
+ * Writes transactions in the form that Elle accepts: {@code [[:append 3 1] [:r 4 nil]]}.
+ * Transactions without a completion get an info completion at the end, since Elle ignores them
+ * otherwise.
  */
 final class ElleWriter implements OpWriter {
   private final CompletionValueFiller completions = new CompletionValueFiller();
@@ -47,7 +48,7 @@ final class ElleWriter implements OpWriter {
   }
 
   @Override
-  public String tail() throws NotRepresentableException {
+  public String footer() throws NotRepresentableException {
     StringBuilder tail = new StringBuilder();
     for (Op op : open.values()) {
       lastIndex++;

@@ -40,7 +40,7 @@ public final class HistoryConverter {
 
   static void write(Columns columns, OpWriter writer, Writer out)
       throws IOException, NotRepresentableException {
-    out.write(writer.head());
+    out.write(writer.header());
     try {
       columns.<NotRepresentableException>forEachOp(op -> {
         try {
@@ -52,7 +52,7 @@ public final class HistoryConverter {
     } catch (UncheckedIOException e) {
       throw e.getCause();
     }
-    out.write(writer.tail());
+    out.write(writer.footer());
   }
 
   private static OpWriter writer(Columns columns, HistoryFormat format, ConversionLosses losses) {

@@ -19,7 +19,7 @@ record JepsenLogWriter(EdnKeyStyle keys, ConversionLosses losses) implements OpW
           op, "a Jepsen log cannot represent the operation " + op.f());
     }
     Object value = keys.withKey(op, op.value());
-    if (holdsMap(value)) {
+    if (containsMap(value)) {
       throw new NotRepresentableException(op, "a Jepsen log cannot represent the value " + value);
     }
     losses.add("has no index and no time");
@@ -32,8 +32,8 @@ record JepsenLogWriter(EdnKeyStyle keys, ConversionLosses losses) implements OpW
             EdnText.value(value));
   }
 
-  private static boolean holdsMap(@Nullable Object value) {
+  private static boolean containsMap(@Nullable Object value) {
     return value instanceof Map
-        || (value instanceof List<?> list && list.stream().anyMatch(JepsenLogWriter::holdsMap));
+        || (value instanceof List<?> list && list.stream().anyMatch(JepsenLogWriter::containsMap));
   }
 }

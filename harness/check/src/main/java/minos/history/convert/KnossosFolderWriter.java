@@ -32,7 +32,7 @@ public final class KnossosFolderWriter {
     ConversionLosses losses = new ConversionLosses();
     boolean beginsEmpty =
         IntStream.range(0, columns.fs()).anyMatch(f -> columns.fAt(f).equals("get"))
-            && EmptyInitialValueDetector.isEmpty(columns);
+            && EmptyInitialValueDetector.startsWithEmptyString(columns);
     int unusedProcess =
         1 + IntStream.range(0, columns.size()).map(columns::process).max().orElse(0);
     Columns.ByKey byKey = columns.byKey();

@@ -12,8 +12,8 @@ import org.jspecify.annotations.Nullable;
  * Writes the operations on one object in the form that {@code knossos.cli} accepts, for its models
  * register, cas-register and mutex.
  *
- * <p>Knossos takes a read of nil for one that may have found anything. If a read did find nil, the
- * keyword {@code :nil} stands for it, and a first write puts it there.
+ * <p>In Knossos, a read of nil matches any value. If a read really returned nil, the keyword {@code
+ * :nil} represents that value, and an added first write stores it.
  */
 final class KnossosObjectWriter {
   private static final String NIL = ":nil";
@@ -26,16 +26,18 @@ final class KnossosObjectWriter {
   private final String initial;
 
   /**
-   * @param events of the object, as in {@link Columns.ByKey}
-   * @param beginsEmpty whether the object holds the empty text at first
+   * Creates a writer for one object.
+   *
+   * @param events the object's events, as in {@link Columns.ByKey}
+   * @param beginsEmpty whether the initial value is the empty string
    */
   KnossosObjectWriter(Columns columns, int[] events, boolean beginsEmpty) {
     this.columns = columns;
     this.events = events;
-    this.initial = beginsEmpty ? EdnText.value("") : foundNil() ? NIL : "";
+    this.initial = beginsEmpty ? EdnText.value("") : hasNilRead() ? NIL : "";
   }
 
-  private boolean foundNil() {
+  private boolean hasNilRead() {
     return Arrays.stream(events)
         .map(event -> event >> 1)
         .mapToObj(columns::operation)
@@ -46,14 +48,16 @@ final class KnossosObjectWriter {
   }
 
   /**
-   * @param unusedProcess for a first write
+   * Formats the events as lines of EDN.
+   *
+   * @param unusedProcess the process for an added write of the initial value
    */
   List<String> lines(int unusedProcess, ConversionLosses losses) throws NotRepresentableException {
     List<String> lines = new ArrayList<>();
     if (!initial.isEmpty()) {
-      long begin = columns.time(columns.invoked(events[0] >> 1));
-      lines.add(line(begin, unusedProcess, "invoke", "write", initial));
-      lines.add(line(begin, unusedProcess, "ok", "write", initial));
+      long startTime = columns.time(columns.invoked(events[0] >> 1));
+      lines.add(line(startTime, unusedProcess, "invoke", "write", initial));
+      lines.add(line(startTime, unusedProcess, "ok", "write", initial));
     }
     for (int event : events) {
       Operation operation = columns.operation(event >> 1);
@@ -66,27 +70,27 @@ final class KnossosObjectWriter {
     return lines;
   }
 
-  private String line(Operation operation, boolean begins) throws NotRepresentableException {
+  private String line(Operation operation, boolean isInvocation) throws NotRepresentableException {
     Op invocation = operation.invocation();
-    Op op = begins ? invocation : operation.completion().orElseThrow();
-    String type = begins ? "invoke" : operation.isOk() ? "ok" : "info";
+    Op op = isInvocation ? invocation : operation.completion().orElseThrow();
+    String type = isInvocation ? "invoke" : operation.isOk() ? "ok" : "info";
     Object argument = invocation.value();
     return switch (op.f()) {
       case "read", "get" ->
-          line(op.time(), op.process(), type, "read", begins ? ANYTHING : value(op.value()));
+          line(op.time(), op.process(), type, "read", isInvocation ? ANYTHING : value(op.value()));
       case "write", "put" -> {
-        if (!begins && returnsVersion(argument, op.value())) {
+        if (!isInvocation && returnsVersion(argument, op.value())) {
           throw new NotRepresentableException(op, "knossos.cli has no registers with versions");
         }
         yield line(op.time(), op.process(), type, "write", value(argument));
       }
       case "delete" -> line(op.time(), op.process(), type, "write", value(null));
       case "cas" -> {
-        if (!(argument instanceof List<?> both) || both.size() != 2) {
+        if (!(argument instanceof List<?> pair) || pair.size() != 2) {
           throw new NotRepresentableException(
               op, "knossos.cli needs a cas of [old new], not " + argument);
         }
-        String values = "[" + value(both.getFirst()) + " " + value(both.getLast()) + "]";
+        String values = "[" + value(pair.getFirst()) + " " + value(pair.getLast()) + "]";
         yield line(op.time(), op.process(), type, "cas", values);
       }
       case "acquire", "release" -> line(op.time(), op.process(), type, op.f(), ANYTHING);
@@ -110,12 +114,12 @@ final class KnossosObjectWriter {
    * etcd.
    */
   private static boolean returnsVersion(@Nullable Object argument, @Nullable Object result) {
-    return argument instanceof List<?> asked
-        && result instanceof List<?> made
-        && asked.size() == 2
-        && made.size() == 2
-        && asked.getFirst() == null
-        && made.getFirst() != null;
+    return argument instanceof List<?> argumentPair
+        && result instanceof List<?> resultPair
+        && argumentPair.size() == 2
+        && resultPair.size() == 2
+        && argumentPair.getFirst() == null
+        && resultPair.getFirst() != null;
   }
 
   private static boolean isRead(String f) {

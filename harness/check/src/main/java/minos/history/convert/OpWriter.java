@@ -5,7 +5,7 @@ import minos.history.Op;
 /** Writes ops in one format. */
 interface OpWriter {
   /** Returns the header of the file; may be empty. */
-  default String head() {
+  default String header() {
     return "";
   }
 
@@ -13,7 +13,7 @@ interface OpWriter {
   String line(Op op) throws NotRepresentableException;
 
   /** Returns what follows the last op; may be empty. */
-  default String tail() throws NotRepresentableException {
+  default String footer() throws NotRepresentableException {
     return "";
   }
 }

@@ -27,8 +27,8 @@ public final class CsvSyntax {
         || text.equals("nil")
         || !text.strip().equals(text)
         || isWholeNumber(text)
-        || isJson(text)
-        || isTruth(text);
+        || looksLikeJson(text)
+        || isSpreadsheetBoolean(text);
   }
 
   /** Whether a spreadsheet would calculate a cell with this string instead of showing it. */
@@ -45,7 +45,7 @@ public final class CsvSyntax {
   }
 
   /** Whether a cell is true or false, as spreadsheets write them. */
-  public static boolean isTruth(String text) {
+  public static boolean isSpreadsheetBoolean(String text) {
     return text.equals("TRUE") || text.equals("FALSE");
   }
 
@@ -55,17 +55,17 @@ public final class CsvSyntax {
   }
 
   public static boolean isWholeNumber(String text) {
-    int begin = text.startsWith("-") ? 1 : 0;
-    for (int i = begin; i < text.length(); i++) {
+    int firstDigit = text.startsWith("-") ? 1 : 0;
+    for (int i = firstDigit; i < text.length(); i++) {
       if (text.charAt(i) < '0' || text.charAt(i) > '9') {
         return false;
       }
     }
-    return text.length() > begin;
+    return text.length() > firstDigit;
   }
 
   /** Whether the string begins like JSON. */
-  public static boolean isJson(String text) {
+  public static boolean looksLikeJson(String text) {
     char first = text.charAt(0);
     return first == '['
         || first == '{'

@@ -11,26 +11,26 @@ import minos.history.Op;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The names of the fields in which a recorder stores the parts of an event, and its words for
+ * The names of the fields in which a recorder stores the parts of an event, and its names for
  * operation types.
  *
- * @param theirs for each {@link #PARTS part of an event}, type and operation, the recorder's name;
- *     those that are missing have their usual names, or similar ones
- * @param isForOwnModel whether a model of the user interprets arguments and results, so that they
- *     must stay as they were recorded
+ * @param customNames maps the standard name of a {@link #EVENT_FIELDS part of an event}, a type or
+ *     an operation to the recorder's name; anything unmapped has its standard name or a known alias
+ * @param isForCustomModel whether a model of the user interprets arguments and results, so that
+ *     they must stay as they were recorded
  */
-public record FieldNames(Map<String, String> theirs, boolean isForOwnModel) {
+public record FieldNames(Map<String, String> customNames, boolean isForCustomModel) {
   /** The usual names, which work for every file. */
-  public static final FieldNames USUAL = new FieldNames(Map.of(), false);
+  public static final FieldNames DEFAULT = new FieldNames(Map.of(), false);
 
   /** The names of all parts of an event. */
-  static final List<String> PARTS = CsvSyntax.COLUMNS;
+  static final List<String> EVENT_FIELDS = CsvSyntax.COLUMNS;
 
   /** What an operation returned, if it is stored beside its argument. */
   public static final String RESULT = "result";
 
   /** The names of the fields that only whole operations have, such as the time of the call. */
-  static final List<String> TIMES = List.of("call", "return", RESULT);
+  static final List<String> OPERATION_FIELDS = List.of("call", "return", RESULT);
 
   private static final List<String> TYPES = List.of("invoke", "ok", "fail", "info");
 
@@ -57,8 +57,8 @@ public record FieldNames(Map<String, String> theirs, boolean isForOwnModel) {
           "release",
           "txn");
 
-  /** Names that have only one meaning in a history. */
-  private static final Map<String, List<String>> SIMILAR =
+  /** Aliases of the standard fields that are unambiguous in a history. */
+  private static final Map<String, List<String>> ALIASES =
       Map.of(
           "process", List.of("client", "clientid", "client_id", "client-id", "thread", "worker"),
           "type", List.of("event", "status", "phase"),
@@ -66,9 +66,9 @@ public record FieldNames(Map<String, String> theirs, boolean isForOwnModel) {
           "key", List.of("register"),
           "value", List.of("val", "arg", "args", "argument"));
 
-  private static final Map<String, String> MEANINGS = new HashMap<>();
+  private static final Map<String, String> FIELD_BY_ALIAS = new HashMap<>();
 
-  private static final Map<String, Op.Type> WORDS =
+  private static final Map<String, Op.Type> TYPE_BY_NAME =
       Map.ofEntries(
           Map.entry("invoke", Op.Type.INVOKE),
           Map.entry("invocation", Op.Type.INVOKE),
@@ -82,14 +82,14 @@ public record FieldNames(Map<String, String> theirs, boolean isForOwnModel) {
           Map.entry("timeout", Op.Type.INFO));
 
   static {
-    for (String part : PARTS) {
-      MEANINGS.put(part, part);
-      SIMILAR.getOrDefault(part, List.of()).forEach(name -> MEANINGS.put(name, part));
+    for (String part : EVENT_FIELDS) {
+      FIELD_BY_ALIAS.put(part, part);
+      ALIASES.getOrDefault(part, List.of()).forEach(name -> FIELD_BY_ALIAS.put(name, part));
     }
   }
 
   public FieldNames {
-    theirs = Map.copyOf(theirs);
+    customNames = Map.copyOf(customNames);
   }
 
   /**
@@ -98,33 +98,34 @@ public record FieldNames(Map<String, String> theirs, boolean isForOwnModel) {
    * @throws IllegalArgumentException if it has another form, or another name before the {@code =}
    */
   public static FieldNames parse(String text) {
-    Map<String, String> theirs = new LinkedHashMap<>();
-    for (String one : text.split(",", -1)) {
-      String[] both = one.split("=", 2);
-      String part = both[0].strip();
-      boolean known = PARTS.contains(part) || TIMES.contains(part) || TYPES.contains(part);
-      if (both.length < 2 || both[1].isBlank() || !(known || OPERATIONS.contains(part))) {
+    Map<String, String> customNames = new LinkedHashMap<>();
+    for (String mapping : text.split(",", -1)) {
+      String[] pair = mapping.split("=", 2);
+      String part = pair[0].strip();
+      boolean known =
+          EVENT_FIELDS.contains(part) || OPERATION_FIELDS.contains(part) || TYPES.contains(part);
+      if (pair.length < 2 || pair[1].isBlank() || !(known || OPERATIONS.contains(part))) {
         throw new IllegalArgumentException(
             ("\"%s\": expected NAME=FIELD with a name among %s, TYPE=WORD with a type among %s, or"
                     + " OPERATION=WORD, such as enqueue=offer")
                 .formatted(
-                    one,
-                    String.join(", ", PARTS) + ", call, return, result",
+                    mapping,
+                    String.join(", ", EVENT_FIELDS) + ", call, return, result",
                     String.join(", ", TYPES)));
       }
-      if (theirs.put(part, both[1].strip()) != null) {
+      if (customNames.put(part, pair[1].strip()) != null) {
         throw new IllegalArgumentException(part + " occurs twice");
       }
     }
-    return new FieldNames(theirs, false);
+    return new FieldNames(customNames, false);
   }
 
-  public FieldNames forOwnModel(boolean isOwn) {
-    return new FieldNames(theirs, isOwn);
+  public FieldNames forCustomModel(boolean isCustom) {
+    return new FieldNames(customNames, isCustom);
   }
 
   /** Whether a name is the usual one of a part of an event. */
-  public static boolean isPart(String name) {
+  public static boolean isEventField(String name) {
     return switch (name) {
       case "index", "time", "process", "type", "f", "key", "value" -> true;
       default -> false;
@@ -132,22 +133,22 @@ public record FieldNames(Map<String, String> theirs, boolean isForOwnModel) {
   }
 
   /** Whether a name probably means a part of an event, although it is not the usual name. */
-  public static boolean isSimilar(String name) {
-    return !isPart(name) && MEANINGS.containsKey(name.toLowerCase(Locale.ROOT));
+  public static boolean isAlias(String name) {
+    return !isEventField(name) && FIELD_BY_ALIAS.containsKey(name.toLowerCase(Locale.ROOT));
   }
 
   /** Whether a name may mean the value of an event, though it is not the usual one. */
-  public static boolean isSimilarToValue(String name) {
-    return !isPart(name) && "value".equals(MEANINGS.get(name.toLowerCase(Locale.ROOT)));
+  public static boolean isValueAlias(String name) {
+    return !isEventField(name) && "value".equals(FIELD_BY_ALIAS.get(name.toLowerCase(Locale.ROOT)));
   }
 
   /** Whether all parts of an event have their usual names. */
-  public boolean areUsual(Iterable<String> fields) {
-    if (!theirs.isEmpty()) {
+  public boolean areStandard(Iterable<String> fields) {
+    if (!customNames.isEmpty()) {
       return false;
     }
     for (String name : fields) {
-      if (isSimilar(name)) {
+      if (isAlias(name)) {
         return false;
       }
     }
@@ -161,24 +162,24 @@ public record FieldNames(Map<String, String> theirs, boolean isForOwnModel) {
    * @return the part for each name that has one
    * @throws IllegalArgumentException if two names may be the same part
    */
-  public Map<String, String> partsOf(Iterable<String> fields) {
+  public Map<String, String> resolveFields(Iterable<String> fields) {
     Map<String, String> byName = new HashMap<>();
     Map<String, String> byPart = new HashMap<>();
-    theirs.forEach((part, name) -> {
-      if (PARTS.contains(part) || TIMES.contains(part)) {
+    customNames.forEach((part, name) -> {
+      if (EVENT_FIELDS.contains(part) || OPERATION_FIELDS.contains(part)) {
         byName.put(name, part);
         byPart.put(part, name);
       }
     });
     for (String name : fields) {
-      if (PARTS.contains(name) && !byPart.containsKey(name) && !byName.containsKey(name)) {
+      if (EVENT_FIELDS.contains(name) && !byPart.containsKey(name) && !byName.containsKey(name)) {
         byName.put(name, name);
         byPart.put(name, name);
       }
     }
     Map<String, String> similar = new HashMap<>();
     for (String name : fields) {
-      String part = MEANINGS.get(name.toLowerCase(Locale.ROOT));
+      String part = FIELD_BY_ALIAS.get(name.toLowerCase(Locale.ROOT));
       if (part != null && !byPart.containsKey(part) && !byName.containsKey(name)) {
         String other = similar.put(part, name);
         if (other != null) {
@@ -197,24 +198,28 @@ public record FieldNames(Map<String, String> theirs, boolean isForOwnModel) {
     if (!(word instanceof String text)) {
       return Optional.empty();
     }
-    Op.Type usual = theirs.isEmpty() ? WORDS.get(text) : null;
+    Op.Type usual = customNames.isEmpty() ? TYPE_BY_NAME.get(text) : null;
     if (usual != null) {
       return Optional.of(usual);
     }
     for (String type : TYPES) {
-      if (text.equals(theirs.get(type))) {
+      if (text.equals(customNames.get(type))) {
         return Optional.of(Op.Type.valueOf(type.toUpperCase(Locale.ROOT)));
       }
     }
-    String plain = text.strip().toLowerCase(Locale.ROOT);
-    return Optional.ofNullable(WORDS.get(plain.startsWith(":") ? plain.substring(1) : plain));
+    String normalized = text.strip().toLowerCase(Locale.ROOT);
+    return Optional.ofNullable(
+        TYPE_BY_NAME.get(normalized.startsWith(":") ? normalized.substring(1) : normalized));
   }
 
-  /** The usual name of an operation; empty if the word is no name, and the user gave it none. */
+  /**
+   * The standard name of an operation, or the word itself if it is not mapped; empty if an unmapped
+   * word is blank or not a string.
+   */
   public Optional<String> operation(@Nullable Object word) {
     String text = String.valueOf(word);
-    for (String usual : theirs.isEmpty() ? List.<String>of() : OPERATIONS) {
-      if (text.equals(theirs.get(usual))) {
+    for (String usual : customNames.isEmpty() ? List.<String>of() : OPERATIONS) {
+      if (text.equals(customNames.get(usual))) {
         return Optional.of(usual);
       }
     }
@@ -226,7 +231,7 @@ public record FieldNames(Map<String, String> theirs, boolean isForOwnModel) {
 
   /** Whether each record is a whole operation, with the times of its call and its return. */
   public boolean hasCallTimes(Collection<String> fields) {
-    return theirs.containsKey("call")
+    return customNames.containsKey("call")
         || fields.stream()
             .map(name -> name.toLowerCase(Locale.ROOT))
             .toList()
@@ -237,14 +242,16 @@ public record FieldNames(Map<String, String> theirs, boolean isForOwnModel) {
    * The part of a whole operation that a field contains, such as the time of its call; the name of
    * the field if it contains none.
    */
-  public String timeOf(String name) {
-    for (String part : TIMES) {
-      if (name.equals(theirs.get(part))) {
+  public String operationFieldOf(String name) {
+    for (String part : OPERATION_FIELDS) {
+      if (name.equals(customNames.get(part))) {
         return part;
       }
     }
-    String plain = name.toLowerCase(Locale.ROOT);
-    return theirs.containsKey(plain) && TIMES.contains(plain) ? "" : plain;
+    String normalized = name.toLowerCase(Locale.ROOT);
+    return customNames.containsKey(normalized) && OPERATION_FIELDS.contains(normalized)
+        ? ""
+        : normalized;
   }
 
   /**
@@ -252,6 +259,6 @@ public record FieldNames(Map<String, String> theirs, boolean isForOwnModel) {
    * contains them.
    */
   public boolean mayNameProcesses() {
-    return theirs.containsKey("process");
+    return customNames.containsKey("process");
   }
 }

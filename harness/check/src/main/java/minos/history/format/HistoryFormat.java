@@ -20,12 +20,12 @@ public enum HistoryFormat {
 
   private final String label;
   private final String title;
-  private final String otherEnding;
+  private final String otherExtension;
 
-  HistoryFormat(String label, String title, String otherEnding) {
+  HistoryFormat(String label, String title, String otherExtension) {
     this.label = label;
     this.title = title;
-    this.otherEnding = otherEnding;
+    this.otherExtension = otherExtension;
   }
 
   /** Name for options, and usual file extension. */
@@ -43,13 +43,14 @@ public enum HistoryFormat {
   }
 
   /** The format for a file's extension, ignoring {@code .gz}. */
-  public static Optional<HistoryFormat> ofName(String file) {
+  public static Optional<HistoryFormat> ofFileName(String file) {
     String name = file.toLowerCase(Locale.ROOT).replaceFirst("\\.gz$", "");
-    String ending = name.substring(name.lastIndexOf('.') + 1);
+    String extension = name.substring(name.lastIndexOf('.') + 1);
     return name.indexOf('.') < 0
         ? Optional.empty()
         : Arrays.stream(values())
-            .filter(format -> format.label.equals(ending) || format.otherEnding.equals(ending))
+            .filter(
+                format -> format.label.equals(extension) || format.otherExtension.equals(extension))
             .findFirst();
   }
 

@@ -11,18 +11,21 @@ public final class HistoryTooLongException extends IOException {
   }
 
   /**
-   * @param needed estimated memory for the history, in bytes
+   * Creates the exception before memory has run out.
+   *
+   * @param neededBytes estimated memory for the history, in bytes
    */
-  public HistoryTooLongException(String name, long needed) {
-    super(message(name, ", it needs about %,d MB".formatted(needed >> 20), needed / 2 * 3));
+  public HistoryTooLongException(String name, long neededBytes) {
+    super(
+        message(name, ", it needs about %,d MB".formatted(neededBytes >> 20), neededBytes / 2 * 3));
   }
 
-  private static String message(String name, String estimate, long advised) {
+  private static String message(String name, String estimate, long advisedHeapBytes) {
     return "%s: too long for a heap of %,d MB%s; raise it, for example with JAVA_TOOL_OPTIONS=-Xmx%dg"
         .formatted(
             name,
             Runtime.getRuntime().maxMemory() >> 20,
             estimate,
-            Math.max(1, (advised >> GIGABYTE_BITS) + 1));
+            Math.max(1, (advisedHeapBytes >> GIGABYTE_BITS) + 1));
   }
 }

@@ -6,18 +6,20 @@ package minos.history.format;
  */
 public sealed class MalformedHistoryException extends Exception {
   /**
-   * @param line from 1
-   * @param column from 1
+   * Creates the exception for a position in a file.
+   *
+   * @param line counted from 1
+   * @param column counted from 1
    */
-  public MalformedHistoryException(String file, long line, long column, String what) {
+  public MalformedHistoryException(String file, long line, long column, String problem) {
     // No stack trace: it would say nothing about the file, and a file may have a million errors.
-    super(file + ":" + line + ":" + column + ": " + what, null, false, false);
+    super(file + ":" + line + ":" + column + ": " + problem, null, false, false);
   }
 
   /** The input may be well-formed, but something in it is too long or too deeply nested. */
   public static final class LimitExceeded extends MalformedHistoryException {
-    public LimitExceeded(String file, long line, long column, String what) {
-      super(file, line, column, what);
+    public LimitExceeded(String file, long line, long column, String problem) {
+      super(file, line, column, problem);
     }
   }
 }

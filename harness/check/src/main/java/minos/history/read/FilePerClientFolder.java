@@ -23,12 +23,12 @@ public final class FilePerClientFolder {
   private static final String OPERATIONS = "operations.json";
   private static final String CLIENT = "client-\\d+";
   private static final String LOG = ".log";
-  private static final int BEGIN_BYTES = 1 << 16;
+  private static final int PEEK_BYTES = 1 << 16;
 
   private FilePerClientFolder() {}
 
   /** The files of all clients in a folder; none if the folder has another format. */
-  public static List<Path> parts(Path folder) throws IOException {
+  public static List<Path> clientFiles(Path folder) throws IOException {
     try (Stream<Path> contents = Files.list(folder)) {
       List<Path> paths = contents.sorted().toList();
       List<Path> reports =
@@ -41,20 +41,20 @@ public final class FilePerClientFolder {
           paths.stream()
               .filter(log -> log.getFileName().toString().endsWith(LOG) && Files.isRegularFile(log))
               .toList();
-      return !reports.isEmpty() ? reports : areOfCobra(logs) ? logs : List.of();
+      return !reports.isEmpty() ? reports : areCobraLogs(logs) ? logs : List.of();
     }
   }
 
-  /** Whether all logs are of Cobra, except for empty ones: some clients may have done nothing. */
-  private static boolean areOfCobra(List<Path> logs) throws IOException {
+  /** Whether all non-empty logs are in Cobra's format; some clients may have done nothing. */
+  private static boolean areCobraLogs(List<Path> logs) throws IOException {
     boolean found = false;
     for (Path log : logs) {
       try (InputStream in = Files.newInputStream(log)) {
-        byte[] begin = in.readNBytes(BEGIN_BYTES);
-        if (begin.length > 0 && !CobraLogReader.isFormat(begin)) {
+        byte[] head = in.readNBytes(PEEK_BYTES);
+        if (head.length > 0 && !CobraLogReader.isFormat(head)) {
           return false;
         }
-        found |= begin.length > 0;
+        found |= head.length > 0;
       }
     }
     return found;
@@ -62,13 +62,13 @@ public final class FilePerClientFolder {
 
   /** Why a file cannot be checked alone, if it has the operations of one client. */
   public static Optional<String> whyNotAlone(Path file) throws IOException {
-    return wholeOf(file)
-        .map(whole ->
+    return historyFolderOf(file)
+        .map(historyFolder ->
             "%s has the operations of one client only; check the clients together: %s"
-                .formatted(file, whole));
+                .formatted(file, historyFolder));
   }
 
-  private static Optional<Path> wholeOf(Path file) throws IOException {
+  private static Optional<Path> historyFolderOf(Path file) throws IOException {
     Path path = file.toAbsolutePath().normalize();
     Path folder = path.getParent();
     if (folder == null) {
@@ -82,17 +82,19 @@ public final class FilePerClientFolder {
     if (!isReport && !path.toString().endsWith(LOG)) {
       return Optional.empty();
     }
-    Path whole = isReport ? Objects.requireNonNull(outer) : folder;
-    List<Path> parts = parts(whole);
-    return parts.size() > 1 && parts.contains(path) ? Optional.of(whole) : Optional.empty();
+    Path historyFolder = isReport ? Objects.requireNonNull(outer) : folder;
+    List<Path> clientFiles = clientFiles(historyFolder);
+    return clientFiles.size() > 1 && clientFiles.contains(path)
+        ? Optional.of(historyFolder)
+        : Optional.empty();
   }
 
-  /** Opens all parts as one file. */
-  public static InputStream open(List<Path> parts) throws IOException {
+  /** Opens the files of all clients as one stream. */
+  public static InputStream open(List<Path> clientFiles) throws IOException {
     List<InputStream> streams = new ArrayList<>();
     try {
-      for (Path part : parts) {
-        streams.add(Files.newInputStream(part));
+      for (Path file : clientFiles) {
+        streams.add(Files.newInputStream(file));
         streams.add(new ByteArrayInputStream(new byte[] {'\n'}));
       }
     } catch (IOException e) {

@@ -21,8 +21,8 @@ import minos.history.read.event.InvalidInputHandler;
  */
 public final class HistoryPostProcessor {
   /**
-   * False means that these were refused only if others returned true; else it may be a mere
-   * default.
+   * For these operations, a result of false means a refusal only if another call of the same
+   * operation returned true; otherwise it may be just a default.
    */
   private static final Set<String> REFUSABLE = Set.of("acquire", "release", "enqueue", "push");
 
@@ -39,37 +39,37 @@ public final class HistoryPostProcessor {
       FieldNames names,
       List<String> notes) {
     Columns recorded = asRecorded(columns, problems);
-    MisplacedValues.find(columns.builder()).ifPresent(problems::warn);
-    if (!columns.hasKeys() && IndependentTuples.takeApart(columns.builder())) {
+    MisplacedValues.repair(columns.builder()).ifPresent(problems::warn);
+    if (!columns.hasKeys() && IndependentTuples.split(columns.builder())) {
       notes.add("values [key value] were split: one object for each key");
     }
-    if (!names.isForOwnModel()) {
-      failRefused(columns.builder(), problems::warn);
+    if (!names.isForCustomModel()) {
+      markRefusedAsFailed(columns.builder(), problems::warn);
     }
     return recorded;
   }
 
   /**
-   * Some recorders write {@code ok} for each operation that was answered, and the answer as its
-   * value.
+   * Marks refused operations that were recorded as ok with the result false as failed. Some
+   * recorders write {@code ok} for each operation that was answered, and the answer as its value.
    */
-  public static void failRefused(ColumnsBuilder columns, Consumer<String> warnings) {
+  public static void markRefusedAsFailed(ColumnsBuilder columns, Consumer<String> warnings) {
     Columns view = columns.columns();
-    int refused = view.values().find(false);
+    int falseId = view.values().find(false);
     Map<String, Integer> counts = new TreeMap<>();
-    int granted = view.values().find(true);
-    Set<String> answering =
-        IntStream.range(0, refused == Values.NONE ? 0 : view.size())
-            .filter(operation -> view.isOk(operation) && view.result(operation) == granted)
+    int trueId = view.values().find(true);
+    Set<String> namesReturningTrue =
+        IntStream.range(0, falseId == Values.NONE ? 0 : view.size())
+            .filter(operation -> view.isOk(operation) && view.result(operation) == trueId)
             .mapToObj(operation -> view.fAt(view.f(operation)))
             .filter(REFUSABLE::contains)
             .collect(Collectors.toSet());
-    for (int operation = 0; refused != Values.NONE && operation < view.size(); operation++) {
+    for (int operation = 0; falseId != Values.NONE && operation < view.size(); operation++) {
       String f = view.fAt(view.f(operation));
       if (view.isOk(operation)
-          && view.result(operation) == refused
-          && view.argument(operation) != refused
-          && (f.equals("cas") || answering.contains(f))) {
+          && view.result(operation) == falseId
+          && view.argument(operation) != falseId
+          && (f.equals("cas") || namesReturningTrue.contains(f))) {
         columns.markFailed(operation);
         counts.merge(f, 1, Integer::sum);
       }

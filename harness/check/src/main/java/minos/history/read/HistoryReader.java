@@ -46,21 +46,21 @@ public final class HistoryReader {
    * The content of a file.
    *
    * @param warnings what was skipped and why, as {@code file:line: what}; only a truncated last
-   *     line ever is
+   *     line is ever skipped
    */
-  public record Reading(History history, List<String> warnings) {}
+  public record ReadResult(History history, List<String> warnings) {}
 
   /**
-   * Reads JSON lines that Minos wrote: converts no value.
+   * Reads JSON lines that Minos wrote, without converting values.
    *
-   * @param name for messages
+   * @param name the file name for messages
    */
-  public static Reading readOwn(InputStream in, String name)
+  public static ReadResult readMinosHistory(InputStream in, String name)
       throws IOException, MalformedHistoryException {
     InvalidInputHandler problems = new InvalidInputHandler(name, false);
-    HistoryAssembler columns = JsonLinesReader.load(in, problems, FieldNames.USUAL);
+    HistoryAssembler columns = JsonLinesReader.load(in, problems, FieldNames.DEFAULT);
     History history = HistoryPostProcessor.asRecorded(columns, problems).history();
-    return new Reading(history, problems.warnings());
+    return new ReadResult(history, problems.warnings());
   }
 
   /**
@@ -69,7 +69,7 @@ public final class HistoryReader {
    * @throws HistoryTooLongException if it does not fit in memory
    */
   public static History read(Path file) throws IOException, MalformedHistoryException {
-    return read(file, FieldNames.USUAL);
+    return read(file, FieldNames.DEFAULT);
   }
 
   public static History read(Path file, FieldNames names)
@@ -84,14 +84,14 @@ public final class HistoryReader {
 
   /** Reads a file into columns. */
   public static LoadedHistory load(Path file) throws IOException, MalformedHistoryException {
-    return load(file, false, FieldNames.USUAL);
+    return load(file, false, FieldNames.DEFAULT);
   }
 
   /**
    * Reads a file into columns.
    *
    * @param lenient whether to skip malformed lines
-   * @param names of the fields, for JSON and CSV
+   * @param names the field names, for JSON and CSV
    */
   public static LoadedHistory load(Path file, boolean lenient, FieldNames names)
       throws IOException, MalformedHistoryException {
@@ -105,14 +105,14 @@ public final class HistoryReader {
   /**
    * Reads a stream to its end into columns, without closing it.
    *
-   * @param name for messages
+   * @param name the file name for messages
    * @param lenient whether to skip malformed lines
-   * @param names of the fields, for JSON and CSV
+   * @param names the field names, for JSON and CSV
    */
   public static LoadedHistory load(InputStream in, String name, boolean lenient, FieldNames names)
       throws IOException, MalformedHistoryException {
     try {
-      return loadPlain(plain(in), new InvalidInputHandler(name, lenient), names);
+      return loadDecoded(decode(in), new InvalidInputHandler(name, lenient), names);
     } catch (ZipException e) {
       throw new MalformedHistoryException(name, 1, 1, "damaged gzip: " + e.getMessage());
     } catch (EOFException e) {
@@ -123,20 +123,20 @@ public final class HistoryReader {
   }
 
   /** Decompresses the stream if needed, and converts it to UTF-8 without a byte-order mark. */
-  static BufferedInputStream plain(InputStream in) throws IOException {
+  static BufferedInputStream decode(InputStream in) throws IOException {
     BufferedInputStream raw = new BufferedInputStream(in, PEEK_BYTES);
     byte[] magic = peek(raw, 2);
     boolean zipped = magic.length == 2 && magic[0] == (byte) 0x1f && magic[1] == (byte) 0x8b;
-    return Utf16ToUtf8Converter.withoutMark(
+    return Utf16ToUtf8Converter.stripBom(
         zipped ? new BufferedInputStream(new GZIPInputStream(raw), PEEK_BYTES) : raw);
   }
 
-  private static LoadedHistory loadPlain(
+  private static LoadedHistory loadDecoded(
       BufferedInputStream text, InvalidInputHandler problems, FieldNames names)
       throws IOException, MalformedHistoryException {
     byte[] raw = peek(text, PEEK_BYTES);
     if (JsonLinesReader.beginsWithEvent(raw, names)) {
-      return loaded(
+      return postProcess(
           JsonLinesReader.load(text, problems, names), problems, names, new ArrayList<>());
     }
     if (JepsenRunFolder.isBinary(raw, problems.file())) {
@@ -148,45 +148,46 @@ public final class HistoryReader {
               + " jepsen.log beside it, or their folder");
     }
     if (DbcopBinaryReader.isFormat(raw)) {
-      return loaded(DbcopBinaryReader.load(text, problems), problems, names, List.of());
+      return postProcess(DbcopBinaryReader.load(text, problems), problems, names, List.of());
     }
     if (CobraLogReader.isFormat(raw)) {
-      return loaded(CobraLogReader.load(text, problems), problems, names, List.of());
+      return postProcess(CobraLogReader.load(text, problems), problems, names, List.of());
     }
     BufferedInputStream in =
-        NewlineConverter.areReturns(raw)
+        NewlineConverter.hasOnlyCarriageReturns(raw)
             ? new BufferedInputStream(new NewlineConverter(text), PEEK_BYTES)
             : text;
-    byte[] begin = peek(in, PEEK_BYTES);
+    byte[] head = peek(in, PEEK_BYTES);
     List<String> notes = new ArrayList<>();
-    if (JsonLogConverter.isFormat(begin)) {
-      return loaded(
+    if (JsonLogConverter.isJsonLog(head)) {
+      return postProcess(
           JepsenLogReader.load(new JsonLogConverter(in), problems, names, notes),
           problems,
           names,
           notes);
     }
-    if (SessionTextReader.isFormat(begin)) {
-      return loaded(SessionTextReader.load(in, problems), problems, names, notes);
+    if (SessionTextReader.isFormat(head)) {
+      return postProcess(SessionTextReader.load(in, problems), problems, names, notes);
     }
-    if (new String(begin, 0, Math.min(begin.length, HEAD_BYTES), StandardCharsets.ISO_8859_1)
+    if (new String(head, 0, Math.min(head.length, HEAD_BYTES), StandardCharsets.ISO_8859_1)
         .stripLeading()
         .matches("(?is)<(!doctype )?html.*")) {
-      return loaded(JsonDocumentReader.page(in, problems, names), problems, names, notes);
+      return postProcess(
+          JsonDocumentReader.readPorcupinePage(in, problems, names), problems, names, notes);
     }
-    Optional<CsvHeader> table = CsvHeader.find(begin, names);
-    HistoryFormat format = table.isPresent() ? HistoryFormat.CSV : format(begin);
+    Optional<CsvHeader> csvHeader = CsvHeader.find(head, names);
+    HistoryFormat format = csvHeader.isPresent() ? HistoryFormat.CSV : detectFormat(head);
     HistoryAssembler columns =
         switch (format) {
-          case JSON_LINES -> loadJson(in, JsonShape.of(begin, names), problems, names);
+          case JSON_LINES -> loadJson(in, JsonShape.of(head, names), problems, names);
           case EDN, KV -> EdnHistoryReader.load(in, problems, names, notes);
           case JEPSEN_LOG -> JepsenLogReader.load(in, problems, names, notes);
-          case CSV -> CsvHistoryReader.load(in, table.orElseThrow(), problems, names);
+          case CSV -> CsvHistoryReader.load(in, csvHeader.orElseThrow(), problems, names);
         };
-    return loaded(columns, problems, names, notes);
+    return postProcess(columns, problems, names, notes);
   }
 
-  private static LoadedHistory loaded(
+  private static LoadedHistory postProcess(
       HistoryAssembler columns,
       InvalidInputHandler problems,
       FieldNames names,
@@ -204,9 +205,9 @@ public final class HistoryReader {
       throws IOException, MalformedHistoryException {
     return switch (shape.kind()) {
       case LINES, NONE -> JsonLinesReader.load(in, problems, names);
-      case EVENTS -> JsonDocumentReader.events(in, shape, problems, names);
-      case OPERATIONS -> JsonDocumentReader.operations(in, shape, problems, names);
-      case SESSIONS -> JsonDocumentReader.sessions(in, shape, problems);
+      case EVENTS -> JsonDocumentReader.readEvents(in, shape, problems, names);
+      case OPERATIONS -> JsonDocumentReader.readOperations(in, shape, problems, names);
+      case SESSIONS -> JsonDocumentReader.readSessions(in, shape, problems);
     };
   }
 
@@ -214,51 +215,52 @@ public final class HistoryReader {
    * Detects the format by the first character that is not blank. A log may begin with anything, so
    * all that is neither JSON nor EDN is read as one.
    */
-  private static HistoryFormat format(byte[] begin) {
+  private static HistoryFormat detectFormat(byte[] head) {
     int at = 0;
-    while (at < begin.length && (begin[at] <= ' ' || begin[at] == ',') && begin[at] >= 0) {
+    while (at < head.length && (head[at] <= ' ' || head[at] == ',') && head[at] >= 0) {
       at++;
     }
-    if (at == begin.length) {
-      return begin.length == 0 ? HistoryFormat.JSON_LINES : HistoryFormat.EDN;
+    if (at == head.length) {
+      return head.length == 0 ? HistoryFormat.JSON_LINES : HistoryFormat.EDN;
     }
-    char first = (char) begin[at];
-    if ((first == '{' && isJson(begin, at + 1)) || (first == '[' && isArray(begin, at + 1))) {
+    char first = (char) head[at];
+    if ((first == '{' && isJson(head, at + 1)) || (first == '[' && isArray(head, at + 1))) {
       return HistoryFormat.JSON_LINES;
     }
     return "{[(;#".indexOf(first) < 0
-            || JepsenLogReader.hasFirstEvent(new String(begin, StandardCharsets.ISO_8859_1))
+            || JepsenLogReader.isFirstEventInLogFormat(
+                new String(head, StandardCharsets.ISO_8859_1))
         ? HistoryFormat.JEPSEN_LOG
         : HistoryFormat.EDN;
   }
 
   /** Whether an object begins as in JSON: with a quoted name, not a keyword. */
-  private static boolean isJson(byte[] begin, int after) {
+  private static boolean isJson(byte[] head, int after) {
     int at = after;
-    while (at < begin.length && begin[at] <= ' ' && begin[at] >= 0) {
+    while (at < head.length && head[at] <= ' ' && head[at] >= 0) {
       at++;
     }
-    return at == begin.length || begin[at] == '"' || begin[at] == '}';
+    return at == head.length || head[at] == '"' || head[at] == '}';
   }
 
   /**
    * Whether the file is an array of JSON objects, or of arrays of them. An empty array is also
    * valid EDN.
    */
-  private static boolean isArray(byte[] begin, int after) {
+  private static boolean isArray(byte[] head, int after) {
     int at = after;
     int nested = 0;
-    while (at < begin.length && (begin[at] <= ' ' || begin[at] == '[') && begin[at] >= 0) {
-      nested += begin[at] == '[' ? 1 : 0;
+    while (at < head.length && (head[at] <= ' ' || head[at] == '[') && head[at] >= 0) {
+      nested += head[at] == '[' ? 1 : 0;
       at++;
     }
-    return nested <= 1 && at + 1 < begin.length && begin[at] == '{' && isJson(begin, at + 1);
+    return nested <= 1 && at + 1 < head.length && head[at] == '{' && isJson(head, at + 1);
   }
 
   private static byte[] peek(BufferedInputStream in, int bytes) throws IOException {
     in.mark(bytes);
-    byte[] begin = in.readNBytes(bytes);
+    byte[] head = in.readNBytes(bytes);
     in.reset();
-    return begin;
+    return head;
   }
 }

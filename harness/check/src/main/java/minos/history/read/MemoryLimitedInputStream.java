@@ -22,15 +22,15 @@ final class MemoryLimitedInputStream extends FilterInputStream {
 
   private final String name;
   private final long size;
-  private final long before;
-  private long read;
+  private final long baselineBytes;
+  private long bytesRead;
   private int sample;
 
   private MemoryLimitedInputStream(InputStream in, String name, long size) {
     super(in);
     this.name = name;
     this.size = size;
-    this.before = usedBytes();
+    this.baselineBytes = usedBytesAfterGc();
   }
 
   /** Guards a file, unless it is so small that it fits in any case. */
@@ -42,27 +42,28 @@ final class MemoryLimitedInputStream extends FilterInputStream {
   @Override
   public int read() throws IOException {
     int next = super.read();
-    count(next < 0 ? 0 : 1);
+    countAndCheck(next < 0 ? 0 : 1);
     return next;
   }
 
   @Override
   public int read(byte[] bytes, int from, int length) throws IOException {
     int count = super.read(bytes, from, length);
-    count(Math.max(0, count));
+    countAndCheck(Math.max(0, count));
     return count;
   }
 
-  private void count(int bytes) throws HistoryTooLongException {
-    read += bytes;
-    if (sample < SAMPLES.length && read >= SAMPLES[sample] * size) {
+  private void countAndCheck(int bytes) throws HistoryTooLongException {
+    bytesRead += bytes;
+    if (sample < SAMPLES.length && bytesRead >= SAMPLES[sample] * size) {
       sample++;
-      long collections = collections();
-      long used = usedBytes();
-      double needed = (double) (used - before) * size / read;
-      // Without a collection, garbage would count, too: some users forbid those that are asked for.
-      if (collections() > collections && needed > maxBytes() - before) {
-        throw new HistoryTooLongException(name, (long) needed + before);
+      long gcCount = gcCount();
+      long used = usedBytesAfterGc();
+      double needed = (double) (used - baselineBytes) * size / bytesRead;
+      // Trust the estimate only if a GC ran, since garbage would count otherwise: some users
+      // disable explicit GC.
+      if (gcCount() > gcCount && needed > maxBytes() - baselineBytes) {
+        throw new HistoryTooLongException(name, (long) needed + baselineBytes);
       }
     }
   }
@@ -71,12 +72,12 @@ final class MemoryLimitedInputStream extends FilterInputStream {
     return Runtime.getRuntime().maxMemory();
   }
 
-  private static long usedBytes() {
+  private static long usedBytesAfterGc() {
     System.gc();
     return Runtime.getRuntime().totalMemory() - Runtime.getRuntime().freeMemory();
   }
 
-  private static long collections() {
+  private static long gcCount() {
     return ManagementFactory.getGarbageCollectorMXBeans().stream()
         .mapToLong(GarbageCollectorMXBean::getCollectionCount)
         .sum();

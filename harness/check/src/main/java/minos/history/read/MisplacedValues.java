@@ -12,8 +12,8 @@ import minos.history.ColumnsBuilder;
 import minos.history.Values;
 
 /**
- * Finds the values of a history in which no write has one: in a further field, or in the
- * completions. Takes them only if there is one such reading.
+ * Repairs a history in which no write has an argument, by finding the values in an extra field or
+ * in the completions. Does so only if the source is unambiguous.
  */
 final class MisplacedValues {
   private static final Set<String> WRITES =
@@ -35,7 +35,7 @@ final class MisplacedValues {
   }
 
   /** Moves the values to where they belong, and says where they were; empty if none moved. */
-  static Optional<String> find(ColumnsBuilder columns) {
+  static Optional<String> repair(ColumnsBuilder columns) {
     Columns view = columns.columns();
     boolean hasValue =
         IntStream.range(0, view.size())
@@ -47,17 +47,17 @@ final class MisplacedValues {
     MisplacedValues values = new MisplacedValues(columns);
     return values.writes.length == 0
         ? Optional.empty()
-        : values.inField().or(values::inCompletions);
+        : values.moveFromField().or(values::moveFromCompletions);
   }
 
-  /** The field of the value is one that each write begins with, and no read. */
-  private Optional<String> inField() {
-    Set<String> names = new TreeSet<>(set(view.invoked(writes[0])));
+  /** Uses the one extra field that every write's invocation has, and no read's invocation has. */
+  private Optional<String> moveFromField() {
+    Set<String> names = new TreeSet<>(nonNullFields(view.invoked(writes[0])));
     for (int operation = 0; operation < view.size() && !names.isEmpty(); operation++) {
       if (isWrite(view, operation)) {
-        names.retainAll(set(view.invoked(operation)));
+        names.retainAll(nonNullFields(view.invoked(operation)));
       } else if (Set.of("read", "get", "dequeue", "pop").contains(view.fAt(view.f(operation)))) {
-        names.removeAll(set(view.invoked(operation)));
+        names.removeAll(nonNullFields(view.invoked(operation)));
       }
     }
     if (names.size() != 1) {
@@ -78,16 +78,16 @@ final class MisplacedValues {
   }
 
   /** The names of an event's further fields that are not null. */
-  private Set<String> set(int event) {
+  private Set<String> nonNullFields(int event) {
     Map<String, Object> fields = view.furtherFields(event);
     return fields.keySet().stream()
         .filter(name -> fields.get(name) != null)
         .collect(Collectors.toSet());
   }
 
-  private Optional<String> inCompletions() {
+  private Optional<String> moveFromCompletions() {
     int[] possible = Arrays.stream(writes).filter(write -> !view.isFailed(write)).toArray();
-    // One result for all is an acknowledgement, such as "OK".
+    // If all writes have the same result, it is an acknowledgement, such as "OK".
     boolean areValues =
         Arrays.stream(possible).allMatch(write -> view.result(write) != Values.NIL)
             && Arrays.stream(possible).map(view::result).distinct().count() > 1;

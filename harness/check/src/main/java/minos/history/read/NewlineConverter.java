@@ -14,9 +14,9 @@ final class NewlineConverter extends FilterInputStream {
   }
 
   /** Whether the beginning of a text contains carriage returns but no newline. */
-  static boolean areReturns(byte[] begin) {
+  static boolean hasOnlyCarriageReturns(byte[] head) {
     boolean hasReturns = false;
-    for (byte c : begin) {
+    for (byte c : head) {
       if (c == '\n') {
         return false;
       }

@@ -27,15 +27,17 @@ public final class OpStream {
   private final InvalidInputHandler problems;
   private final EventNumbering numbering = new EventNumbering();
   private final JsonOpParser parser =
-      new JsonOpParser(new EventFieldsParser(FieldNames.USUAL, numbering));
+      new JsonOpParser(new EventFieldsParser(FieldNames.DEFAULT, numbering));
   private final WellFormednessCheck wellFormed = new WellFormednessCheck();
   private long line;
 
   /**
-   * @param name for messages
+   * Opens the stream.
+   *
+   * @param name the file name for messages
    */
   public OpStream(InputStream in, String name) throws IOException {
-    this.in = HistoryReader.plain(in);
+    this.in = HistoryReader.decode(in);
     problems = new InvalidInputHandler(name, false);
   }
 
@@ -77,9 +79,9 @@ public final class OpStream {
       return Optional.of(op);
     } catch (JsonProcessingException e) {
       if (isLast) {
-        problems.cutShort(line);
+        problems.warnTruncated(line);
       } else {
-        JsonLinesReader.notJson(problems, line, e, MissingEventKind.UNREADABLE);
+        JsonLinesReader.reportInvalidJson(problems, line, e, MissingEventKind.UNREADABLE);
       }
       return Optional.empty();
     } catch (IllegalArgumentException e) {

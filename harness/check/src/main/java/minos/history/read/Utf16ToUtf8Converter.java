@@ -13,10 +13,10 @@ import minos.history.read.text.LineReader;
  * UTF-16 if the output of a command goes to a file.
  */
 final class Utf16ToUtf8Converter extends InputStream {
-  private static final int CHARS = 1 << 13;
+  private static final int BUFFER_CHARS = 1 << 13;
 
   private final Reader reader;
-  private final char[] chars = new char[CHARS];
+  private final char[] chars = new char[BUFFER_CHARS];
 
   private byte[] bytes = {};
   private int at;
@@ -26,14 +26,14 @@ final class Utf16ToUtf8Converter extends InputStream {
   }
 
   /** Removes the byte-order mark, if there is one. */
-  static BufferedInputStream withoutMark(BufferedInputStream in) throws IOException {
+  static BufferedInputStream stripBom(BufferedInputStream in) throws IOException {
     in.mark(3);
-    byte[] begin = in.readNBytes(3);
+    byte[] head = in.readNBytes(3);
     in.reset();
-    in.skipNBytes(LineReader.markLength(begin, 0, begin.length));
-    int mark = begin.length < 2 ? 0 : ((begin[0] & 0xff) << 8) | (begin[1] & 0xff);
-    boolean isWide = mark == 0xfeff || mark == 0xfffe;
-    return isWide
+    in.skipNBytes(LineReader.byteOrderMarkLength(head, 0, head.length));
+    int mark = head.length < 2 ? 0 : ((head[0] & 0xff) << 8) | (head[1] & 0xff);
+    boolean isUtf16 = mark == 0xfeff || mark == 0xfffe;
+    return isUtf16
         ? new BufferedInputStream(
             new Utf16ToUtf8Converter(new InputStreamReader(in, StandardCharsets.UTF_16)), 1 << 16)
         : in;
@@ -52,7 +52,7 @@ final class Utf16ToUtf8Converter extends InputStream {
       if (read < 0) {
         return -1;
       }
-      // Decoders never part the two halves of a character.
+      // Decoders never split a surrogate pair.
       bytes = new String(chars, 0, read).getBytes(StandardCharsets.UTF_8);
       at = 0;
     }

@@ -26,6 +26,8 @@ public final class HistoryWriter implements AutoCloseable {
   }
 
   /**
+   * Appends an op as one line.
+   *
    * @throws IOException if the line was not written completely; then nothing more can be appended,
    *     since only the last line may be truncated
    */

@@ -39,22 +39,23 @@ public final class JsonLines {
 
   /** Formats a value as JSON. */
   public static String value(@Nullable Object value) {
-    return text(printer -> printer.write(value));
+    return printToString(printer -> printer.write(value));
   }
 
   /** Formats an op as a line, without the newline. */
   public static String line(Op op) {
-    return text(printer -> printer.print(op, OutputStream.nullOutputStream())).stripTrailing();
+    return printToString(printer -> printer.print(op, OutputStream.nullOutputStream()))
+        .stripTrailing();
   }
 
-  private interface Printing {
-    void to(JsonLines printer) throws IOException;
+  private interface PrintAction {
+    void printWith(JsonLines printer) throws IOException;
   }
 
-  private static String text(Printing printing) {
+  private static String printToString(PrintAction printing) {
     try {
       JsonLines printer = new JsonLines();
-      printing.to(printer);
+      printing.printWith(printer);
       printer.json.flush();
       return printer.buffer.toString(StandardCharsets.UTF_8);
     } catch (IOException e) {
@@ -73,7 +74,7 @@ public final class JsonLines {
     } else {
       json.writeNumberField("process", op.process());
     }
-    json.writeStringField("type", word(op.type()));
+    json.writeStringField("type", typeName(op.type()));
     json.writeStringField("f", op.f());
     // Without a key, readers would take a value such as [1, 2] for [key, value].
     if (op.key() != null || IndependentTuples.isLikeTuple(op)) {
@@ -92,7 +93,7 @@ public final class JsonLines {
     buffer.writeTo(out);
   }
 
-  private static String word(Op.Type type) {
+  private static String typeName(Op.Type type) {
     return switch (type) {
       case INVOKE -> "invoke";
       case OK -> "ok";

@@ -26,7 +26,7 @@ public final class AggregateCheckInference {
   private static final int STEP_PARTS = 3;
 
   /** How many results to look at; they all have one shape. */
-  private static final int SAMPLE = 500;
+  private static final int SAMPLE_SIZE = 500;
 
   private final Columns columns;
   private final JepsenTest test;
@@ -41,79 +41,86 @@ public final class AggregateCheckInference {
 
   /** The aggregate check for these operations, with its options; empty if a model may fit them. */
   public static Optional<String> of(Columns columns, JepsenTest test) {
-    return Optional.ofNullable(new AggregateCheckInference(columns, test).check());
+    return Optional.ofNullable(new AggregateCheckInference(columns, test).inferCheck());
   }
 
   /** Says what the history lacks for this check to find anything, such as a second total. */
   public static Optional<String> missingEvidence(Columns columns, String check) {
-    return Optional.ofNullable(new AggregateCheckInference(columns, JepsenTest.NONE).lack(check))
+    return Optional.ofNullable(
+            new AggregateCheckInference(columns, JepsenTest.NONE).describeMissingEvidence(check))
         .map("is about %s, and the history has none"::formatted);
   }
 
-  private @Nullable String lack(String check) {
-    long filledReads =
-        results("read").stream()
+  private @Nullable String describeMissingEvidence(String check) {
+    long nonEmptyReads =
+        sampleResults("read").stream()
             .filter(found -> !List.of().equals(found) && !Map.of().equals(found))
             .count();
     return switch (check) {
-      // Its operations could as well be those of a register whose reads return rows.
+      // These operations could also belong to a register whose reads return rows.
       case "causal-reverse", "causal-reverse:strict" ->
-          all("read", found -> found instanceof List<?> all && all.size() < 2)
+          allResultsMatch("read", found -> found instanceof List<?> all && all.size() < 2)
               ? "reads of several elements"
               : null;
-      case "dirty-read" -> has("read", "write") && !hasFailedWrite() ? "failed writes" : null;
+      case "dirty-read" ->
+          matchesOperations("read", "write") && !hasFailedWrite() ? "failed writes" : null;
       case "bank", "bank:negative-balances" ->
-          filledReads < 2 ? "pairs of reads with balances" : null;
-      case "upsert" -> filledReads == 0 ? "reads that find the record" : null;
+          nonEmptyReads < 2 ? "pairs of reads with balances" : null;
+      case "upsert" -> nonEmptyReads == 0 ? "reads that find the record" : null;
       default -> null;
     };
   }
 
   private boolean hasFailedWrite() {
     return IntStream.range(0, columns.size())
-        .anyMatch(one -> columns.isFailed(one) && columns.fAt(columns.f(one)).equals("write"));
+        .anyMatch(operation ->
+            columns.isFailed(operation) && columns.fAt(columns.f(operation)).equals("write"));
   }
 
-  private @Nullable String check() {
-    if (has("transfer", "read")
-        || (has("read") && all("read", AggregateCheckInference::isBalances))) {
+  private @Nullable String inferCheck() {
+    if (matchesOperations("transfer", "read")
+        || (matchesOperations("read")
+            && allResultsMatch("read", AggregateCheckInference::isBalances))) {
       return "bank" + test.bankOptions();
-    } else if (has("drain", "enqueue", "dequeue")) {
+    } else if (matchesOperations("drain", "enqueue", "dequeue")) {
       return "total-queue";
-    } else if (has("generate")) {
+    } else if (matchesOperations("generate")) {
       return "unique-ids";
-    } else if (has("echo")) {
+    } else if (matchesOperations("echo")) {
       return "echo";
-    } else if (has("broadcast", "read")) {
+    } else if (matchesOperations("broadcast", "read")) {
       return "set-full";
-    } else if (has("broadcast", "read", "read-all")) {
+    } else if (matchesOperations("broadcast", "read", "read-all")) {
       return "broadcast";
-    } else if (has("insert") && columns.keyAt(0) != null) {
+    } else if (matchesOperations("insert") && columns.keyAt(0) != null) {
       return "adya-g2";
-    } else if (has("upsert", "read")
+    } else if (matchesOperations("upsert", "read")
         && columns.argument(0) == Values.NIL
-        && results("read").stream().allMatch(List.class::isInstance)) {
+        && sampleResults("read").stream().allMatch(List.class::isInstance)) {
       return "upsert";
-    } else if (has("inc", "read") && all("inc", Map.class::isInstance)) {
+    } else if (matchesOperations("inc", "read") && allResultsMatch("inc", Map.class::isInstance)) {
       return "monotonic";
-    } else if (has("read-init", "read", "write")) {
+    } else if (matchesOperations("read-init", "read", "write")) {
       return "causal";
-    } else if (has("strong-read", "read", "write", "refresh")) {
+    } else if (matchesOperations("strong-read", "read", "write", "refresh")) {
       return "dirty-read";
-    } else if (has("add", "read")) {
-      return ofAdditions();
-    } else if (has("read", "write")) {
-      return isLongFork(columns) ? "long-fork" : ofReadsOfMany();
+    } else if (matchesOperations("add", "read")) {
+      return inferAddCheck();
+    } else if (matchesOperations("read", "write")) {
+      return isLongFork(columns) ? "long-fork" : inferListReadCheck();
     }
     boolean isKafka =
         KafkaCheck.OPERATIONS.containsAll(operations)
             && Stream.of("send", "send-commit", "assign", "subscribe")
                 .anyMatch(operations::contains);
-    return isKafka || (has("txn", "poll", "crash") && hasSends()) ? "kafka" : null;
+    return isKafka || (matchesOperations("txn", "poll", "crash") && hasSends()) ? "kafka" : null;
   }
 
-  /** Whether the history has the first operation, and none but these. */
-  private boolean has(String... names) {
+  /**
+   * Whether the history contains the first named operation, and no operation outside the given
+   * names.
+   */
+  private boolean matchesOperations(String... names) {
     return operations.contains(names[0]) && List.of(names).containsAll(operations);
   }
 
@@ -124,7 +131,7 @@ public final class AggregateCheckInference {
   }
 
   private boolean hasSends() {
-    return IntStream.range(0, Math.min(SAMPLE, columns.size()))
+    return IntStream.range(0, Math.min(SAMPLE_SIZE, columns.size()))
         .anyMatch(operation ->
             columns.values().get(columns.argument(operation)) instanceof List<?> steps
                 && steps.stream()
@@ -135,72 +142,77 @@ public final class AggregateCheckInference {
   }
 
   /** The first results of an operation that are not nil. */
-  private List<@Nullable Object> results(String f) {
+  private List<@Nullable Object> sampleResults(String f) {
     return IntStream.range(0, columns.size())
-        .filter(one ->
-            columns.isOk(one)
-                && columns.result(one) != Values.NIL
-                && columns.fAt(columns.f(one)).equals(f))
-        .limit(SAMPLE)
-        .<@Nullable Object>mapToObj(one -> columns.values().get(columns.result(one)))
+        .filter(operation ->
+            columns.isOk(operation)
+                && columns.result(operation) != Values.NIL
+                && columns.fAt(columns.f(operation)).equals(f))
+        .limit(SAMPLE_SIZE)
+        .<@Nullable Object>mapToObj(operation -> columns.values().get(columns.result(operation)))
         .toList();
   }
 
-  /** Whether an operation has results, and all of them have a shape. */
-  private boolean all(String f, Predicate<@Nullable Object> shape) {
-    List<@Nullable Object> results = results(f);
+  /** Whether an operation has results, and all sampled results have the given shape. */
+  private boolean allResultsMatch(String f, Predicate<@Nullable Object> shape) {
+    List<@Nullable Object> results = sampleResults(f);
     return !results.isEmpty() && results.stream().allMatch(shape);
   }
 
   /**
-   * Sets and counters have the same operations whatever they promise; the run tells which it was.
+   * Sets and counters have the same operations whatever their guarantees, so the Jepsen run
+   * determines the check.
    */
-  private @Nullable String ofAdditions() {
-    if (all(
+  private @Nullable String inferAddCheck() {
+    if (allResultsMatch(
         "add",
         row ->
             row instanceof Map<?, ?> map
-                && map.containsKey(MonotonicCheck.VALUE)
+                && map.containsKey(MonotonicCheck.VALUE_FIELD)
                 && map.containsKey("sts"))) {
       return "monotonic";
-    } else if (test.reports("stable-count") || test.isWorkload("g-set")) {
+    } else if (test.hasResultField("stable-count") || test.isWorkload("g-set")) {
       return "set-full";
-    } else if (test.reports("recovered")) {
+    } else if (test.hasResultField("recovered")) {
       return "set";
-    } else if (test.reports("final-reads") || test.isWorkload("g-counter", "pn-counter")) {
+    } else if (test.hasResultField("final-reads") || test.isWorkload("g-counter", "pn-counter")) {
       return "eventual-counter";
-    } else if (test.reports("reads") && test.reports("errors")) {
+    } else if (test.hasResultField("reads") && test.hasResultField("errors")) {
       return "counter";
     }
-    boolean endsMarked =
+    boolean endsWithFinalRead =
         Boolean.TRUE.equals(
-            columns.furtherFields(columns.invoked(columns.size() - 1)).get(FinalReads.MARK));
-    if (!endsMarked) {
+            columns.furtherFields(columns.invoked(columns.size() - 1)).get(FinalReads.FINAL_FIELD));
+    if (!endsWithFinalRead) {
       return null;
     }
-    return all("read", Long.class::isInstance)
+    return allResultsMatch("read", Long.class::isInstance)
         ? "eventual-counter"
-        : all("read", Collection.class::isInstance) ? "set-full" : null;
+        : allResultsMatch("read", Collection.class::isInstance) ? "set-full" : null;
   }
 
-  /** The workloads whose writes have one value each, and whose reads return many. */
-  private @Nullable String ofReadsOfMany() {
-    if (!all("read", List.class::isInstance) || !all("write", value -> !(value instanceof List))) {
+  /**
+   * Infers the check for workloads whose writes have one value each, and whose reads return many
+   * values.
+   */
+  private @Nullable String inferListReadCheck() {
+    if (!allResultsMatch("read", List.class::isInstance)
+        || !allResultsMatch("write", value -> !(value instanceof List))) {
       return null;
     }
-    if (all("read", result -> SubkeyOrderCheck.subkeys(result).isPresent())) {
+    if (allResultsMatch("read", result -> SubkeyOrderCheck.subkeys(result).isPresent())) {
       return "sequential";
     }
-    List<List<?>> reads = results("read").stream().<List<?>>map(List.class::cast).toList();
+    List<List<?>> reads = sampleResults("read").stream().<List<?>>map(List.class::cast).toList();
     boolean hasRows =
         reads.stream().map(List::size).distinct().count() == 1
             && reads.stream().anyMatch(rows -> new HashSet<>(rows).size() < rows.size());
     if (hasRows) {
       return "dirty-read";
     }
-    Set<@Nullable Object> written = new HashSet<>(results("write"));
+    Set<@Nullable Object> written = new HashSet<>(sampleResults("write"));
     boolean hasSets = reads.stream().flatMap(List::stream).anyMatch(written::contains);
-    // A failed write that is found is a violation whichever of these workloads it was.
+    // Reading a failed write is a violation in all of these workloads.
     return !hasSets ? null : hasFailedWrite() ? "causal-reverse:strict" : "causal-reverse";
   }
 

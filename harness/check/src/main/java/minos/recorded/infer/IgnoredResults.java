@@ -27,8 +27,9 @@ import minos.model.VersionedRegister;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds a result in a history that a built-in model or check would accept whatever it is. Each
- * finding is the predicate of a sentence: {@code ignores what put returns, such as 20 at index 3}.
+ * Finds a result that a built-in model or check would accept regardless of its value. Each method
+ * returns the predicate of a sentence, such as {@code ignores what put returns, such as 20 at index
+ * 3}.
  */
 public record IgnoredResults(Columns columns) {
   /** The rows of Jepsen's workload {@code dirty-read} hold this before the first write. */
@@ -41,14 +42,16 @@ public record IgnoredResults(Columns columns) {
       case MultiRegister usesAll -> Optional.empty();
       case VersionedRegister usesAll -> Optional.empty();
       case VersionedKeyValue usesAll -> Optional.empty();
-      case EtcdStore store -> ofOk(call -> !EtcdCalls.tellsAll(call));
-      case AddAndGetCounter counter -> ofNilReads();
+      case EtcdStore store -> findSuccessfulCall(call -> !EtcdCalls.isFullyCheckable(call));
+      case AddAndGetCounter counter -> findNilRead();
       case OldValueStore store ->
-          ofUpdates(call -> new KeyValue().deed(call.f()).orElse(null) == store.returning());
-      case FencedLock lock -> ofUpdates(call -> call.f().equals("acquire"));
-      case Elements set -> ofUpdates(ModelInference::saysWhetherChanged).or(this::ofNilReads);
-      case OneValue register -> ofUpdates(call -> false);
-      default -> ofUpdates(call -> false).or(this::ofNilReads);
+          findUnusedUpdateResult(
+              call -> new KeyValue().deed(call.f()).orElse(null) == store.returning());
+      case FencedLock lock -> findUnusedUpdateResult(call -> call.f().equals("acquire"));
+      case Elements set ->
+          findUnusedUpdateResult(ModelInference::returnsWhetherChanged).or(this::findNilRead);
+      case OneValue register -> findUnusedUpdateResult(call -> false);
+      default -> findUnusedUpdateResult(call -> false).or(this::findNilRead);
     };
   }
 
@@ -56,55 +59,61 @@ public record IgnoredResults(Columns columns) {
    * What the aggregate check with this name and these options ignores, even with {@code :strict}.
    */
   public Optional<String> ofCheck(String name) {
-    return ofUpdates(call -> name.equals("monotonic"))
-        .or(() -> name.matches("dirty-read|sequential") ? ofUnwritten() : Optional.empty())
+    return findUnusedUpdateResult(call -> name.equals("monotonic"))
+        .or(() -> name.matches("dirty-read|sequential") ? findUnwrittenValue() : Optional.empty())
         .or(() ->
-            name.equals("unique-ids") ? ofOk(call -> call.result() == null) : Optional.empty());
+            name.equals("unique-ids")
+                ? findSuccessfulCall(call -> call.result() == null)
+                : Optional.empty());
   }
 
-  /** A cas that returned 0 where each returns 0 or 1, as a script of Redis does for no and yes. */
-  public Optional<String> ofRefusedCas() {
+  /**
+   * Finds a cas that returned 0 in a history where every cas returns 0 or 1, as a Redis script does
+   * for failure and success.
+   */
+  public Optional<String> findRefusedCas() {
     Predicate<Call> isCas = call -> call.f().equals("cas");
     Predicate<Call> isNo = call -> Long.valueOf(0).equals(call.result());
     Predicate<Call> isYes = call -> Long.valueOf(1).equals(call.result());
-    return ofUpdates(isCas.and(isNo).negate())
-        .filter(what -> ofOk(isCas.and(isNo.or(isYes).negate())).isEmpty())
+    return findUnusedUpdateResult(isCas.and(isNo).negate())
+        .filter(what -> findSuccessfulCall(isCas.and(isNo.or(isYes).negate())).isEmpty())
         .map(what -> what + ", which may mean that it was refused: record that as fail");
   }
 
-  private Optional<String> ofOk(Predicate<Call> isIgnored) {
-    return first(
+  private Optional<String> findSuccessfulCall(Predicate<Call> isIgnored) {
+    return describeFirst(
         IntStream.range(0, columns.size())
             .boxed()
-            .filter(one -> columns.isOk(one) && isIgnored.test(Call.of(columns.operation(one)))));
+            .filter(operation ->
+                columns.isOk(operation) && isIgnored.test(Call.of(columns.operation(operation)))));
   }
 
-  private Optional<String> ofUpdates(Predicate<Call> isUsed) {
-    return first(
-        UpdateResults.of(columns, UpdateResults.UPDATES).telling().stream()
+  private Optional<String> findUnusedUpdateResult(Predicate<Call> isUsed) {
+    return describeFirst(
+        UpdateResults.of(columns, UpdateResults.UPDATES).informativeUpdates().stream()
             .filter(update -> !isUsed.test(Call.of(columns.operation(update)))));
   }
 
   /**
-   * In counters, sets and lists a read of nil matches any state. It may as well say that the object
-   * is empty or lost, so it is harmless only as long as nothing is known to be there.
+   * Finds a read of nil from an object that is known to have content. In counters, sets and lists a
+   * read of nil matches any state, but it may also mean that the object is empty or lost.
    */
-  private Optional<String> ofNilReads() {
-    BitSet filled = new BitSet();
+  private Optional<String> findNilRead() {
+    BitSet nonEmptyKeys = new BitSet();
     for (int event = 0; event < columns.events(); event++) {
-      int one = columns.event(event) >> 1;
-      boolean isRead = columns.fAt(columns.f(one)).equals("read");
-      boolean isNil = isRead && columns.result(one) == Values.NIL;
-      if (columns.isOk(one)
+      int operation = columns.event(event) >> 1;
+      boolean isRead = columns.fAt(columns.f(operation)).equals("read");
+      boolean isNil = isRead && columns.result(operation) == Values.NIL;
+      if (columns.isOk(operation)
           && isNil
-          && event == columns.invoked(one)
-          && filled.get(columns.key(one))) {
-        return first(Stream.of(one));
-      } else if (columns.isOk(one)
+          && event == columns.invoked(operation)
+          && nonEmptyKeys.get(columns.key(operation))) {
+        return describeFirst(Stream.of(operation));
+      } else if (columns.isOk(operation)
           && !isNil
-          && event == columns.completed(one)
-          && !(isRead && isEmpty(one))) {
-        filled.set(columns.key(one));
+          && event == columns.completed(operation)
+          && !(isRead && isEmpty(operation))) {
+        nonEmptyKeys.set(columns.key(operation));
       }
     }
     return Optional.empty();
@@ -116,16 +125,19 @@ public record IgnoredResults(Columns columns) {
   }
 
   /**
-   * A result with a value that is no argument of any operation, nor a subkey such as 4_1 of one.
+   * Finds a read of a value that is neither an argument of any operation nor a subkey of an
+   * argument, such as 4_1.
    */
-  private Optional<String> ofUnwritten() {
+  private Optional<String> findUnwrittenValue() {
     Set<String> known = new HashSet<>(Set.of(INITIAL_ROW));
     IntStream.range(0, columns.size())
-        .forEach(one -> leaves(columns.values().get(columns.argument(one))).forEach(known::add));
-    return first(
+        .forEach(operation ->
+            leaves(columns.values().get(columns.argument(operation))).forEach(known::add));
+    return describeFirst(
         IntStream.range(0, columns.size())
             .boxed()
-            .filter(one -> columns.isOk(one) && columns.fAt(columns.f(one)).endsWith("read"))
+            .filter(operation ->
+                columns.isOk(operation) && columns.fAt(columns.f(operation)).endsWith("read"))
             .filter(read ->
                 leaves(columns.values().get(columns.result(read)))
                     .anyMatch(value ->
@@ -139,12 +151,15 @@ public record IgnoredResults(Columns columns) {
         : Stream.ofNullable(value).map(String::valueOf);
   }
 
-  private Optional<String> first(Stream<Integer> operations) {
+  private Optional<String> describeFirst(Stream<Integer> operations) {
     return operations
         .findFirst()
-        .flatMap(one -> columns.operation(one).completion())
-        .map(end ->
+        .flatMap(operation -> columns.operation(operation).completion())
+        .map(completion ->
             "ignores what %s returns, such as %.80s at index %d"
-                .formatted(end.f(), OperationFormatter.value(end.value()), end.index()));
+                .formatted(
+                    completion.f(),
+                    OperationFormatter.value(completion.value()),
+                    completion.index()));
   }
 }

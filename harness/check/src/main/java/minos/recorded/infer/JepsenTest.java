@@ -17,7 +17,7 @@ import minos.history.read.jepsen.JepsenRunFolder;
  * What the folder of a run says about the test that Jepsen or Maelstrom ran. A history alone does
  * not show what the store promised.
  *
- * @param name of the test, which in Maelstrom is that of the workload; empty if it is not known
+ * @param name the test's name, which in Maelstrom is the workload's name; empty if unknown
  * @param settings the beginning of {@code jepsen.log}, with the command line and the test's options
  */
 public record JepsenTest(String name, String settings, Optional<JepsenResults> results) {
@@ -27,7 +27,7 @@ public record JepsenTest(String name, String settings, Optional<JepsenResults> r
   private static final int SETTINGS_BYTES = 1 << 18;
 
   /** Reads the files beside a history; what cannot be read counts as missing. */
-  public static JepsenTest beside(Path history) {
+  public static JepsenTest readNextTo(Path history) {
     Optional<JepsenResults> results = JepsenRunFolder.results(history);
     try {
       Path folder = history.toAbsolutePath().resolveSibling(".").toRealPath();
@@ -59,13 +59,13 @@ public record JepsenTest(String name, String settings, Optional<JepsenResults> r
   }
 
   /** Whether the results of some checker have this field. */
-  boolean reports(String field) {
+  boolean hasResultField(String field) {
     return results.isPresent() && results.get().fields().contains(field);
   }
 
   /** Whether Jepsen found the history consistent. */
   public boolean passed() {
-    return results.isPresent() && results.get().ofWorkload().equals("valid");
+    return results.isPresent() && results.get().workloadValidity().equals("valid");
   }
 
   /** The strongest of the test's consistency models that Minos knows. */

@@ -39,35 +39,36 @@ import org.jspecify.annotations.Nullable;
 /** Infers which models fit a history, from its operations and their results. */
 public final class ModelInference {
   /** How many calls to look at for each operation and outcome. */
-  private static final int SAMPLE = 500;
+  private static final int SAMPLE_SIZE = 500;
 
   private static final String KEY_VALUE = new KeyValue().name();
-  private static final Set<String> STEPS = Set.of("r", "w", "read", "write", "append");
+  private static final Set<String> STEP_NAMES = Set.of("r", "w", "read", "write", "append");
 
   private final Columns columns;
   private final List<Call> calls;
-  private final List<Model<?>> fitting;
+  private final List<Model<?>> candidates;
 
   private ModelInference(Columns columns) {
     this.columns = columns;
     this.calls = sample(columns);
-    this.fitting =
+    this.candidates =
         new ArrayList<>(Models.all().stream().filter(model -> supportsAll(model, calls)).toList());
   }
 
   /**
-   * Returns the models that accept all operations and their results, the most likely first, without
-   * those whose verdict could not differ from that of an earlier one.
+   * Returns the models that accept all operations and their results, the most likely first. Omits a
+   * model that would always give the same verdict as an earlier model.
    */
   public static List<Model<?>> of(Columns columns) {
-    ModelInference guess = new ModelInference(columns);
-    guess.dropUnlikely();
-    return List.copyOf(guess.fitting);
+    ModelInference inference = new ModelInference(columns);
+    inference.dropUnlikely();
+    return List.copyOf(inference.candidates);
   }
 
   /**
-   * The isolation level to check a history for; empty unless it has transactions that need one.
-   * Those on registers have a model, unless Jepsen's run was tested for another level.
+   * Returns the isolation level to check; empty unless the history has transactions that need a
+   * level. Transactions on registers use a model instead, unless Jepsen's run tested a level other
+   * than strict serializability.
    */
   public static Optional<Isolation> isolation(Columns columns, JepsenTest test) {
     if (!columns.hasRealTime()) {
@@ -84,60 +85,62 @@ public final class ModelInference {
   }
 
   /**
-   * Whether keys initially hold the empty text, as in porcupine's key-value histories.
+   * Whether keys initially hold the empty string, as in porcupine's key-value histories.
    *
    * @param model the name of the model
    */
-  public static boolean beginsWithEmptyText(String model, Columns columns) {
-    return model.equals(KEY_VALUE) && EmptyInitialValueDetector.isEmpty(columns);
+  public static boolean startsWithEmptyString(String model, Columns columns) {
+    return model.equals(KEY_VALUE) && EmptyInitialValueDetector.startsWithEmptyString(columns);
   }
 
   private void dropUnlikely() {
     boolean transactions = calls.stream().allMatch(ModelInference::isTransaction);
-    fitting.removeIf(model -> model instanceof MultiRegister != transactions);
+    candidates.removeIf(model -> model instanceof MultiRegister != transactions);
     boolean versioned =
-        fits(VersionedRegister.class) && calls.stream().allMatch(ModelInference::leavesVersionOpen);
-    fitting.removeIf(model -> model instanceof VersionedRegister != versioned);
-    boolean putsVersions = fits(VersionedKeyValue.class) && anyCall(Call::known);
-    fitting.removeIf(model -> model instanceof VersionedKeyValue != putsVersions);
-    if (readsOtherShape().isPresent()) {
-      fitting.removeIf(model -> model instanceof OneValue || model instanceof OldValueStore);
+        hasCandidate(VersionedRegister.class)
+            && calls.stream().allMatch(ModelInference::hasNullVersion);
+    candidates.removeIf(model -> model instanceof VersionedRegister != versioned);
+    boolean putsVersions = hasCandidate(VersionedKeyValue.class) && anyCall(Call::known);
+    candidates.removeIf(model -> model instanceof VersionedKeyValue != putsVersions);
+    if (findCollectionRead().isPresent()) {
+      candidates.removeIf(model -> model instanceof OneValue || model instanceof OldValueStore);
     }
     chooseByResultsOfUpdates();
     chooseByResultsOfAdditions();
     // Registers and key-values behave the same for the operations that both have.
-    List<String> same =
-        fitting.stream()
+    List<String> equivalentNames =
+        candidates.stream()
             .filter(model -> model instanceof OneValue)
             .map(Model::name)
             .skip(1)
             .toList();
-    fitting.removeIf(model -> same.contains(model.name()));
-    if (fits(ListAppend.class) && anyCall(ModelInference::readsList)) {
-      fitting.removeIf(model -> model instanceof KeyValue);
+    candidates.removeIf(model -> equivalentNames.contains(model.name()));
+    if (hasCandidate(ListAppend.class) && anyCall(ModelInference::readsList)) {
+      candidates.removeIf(model -> model instanceof KeyValue);
     }
-    if (fits(GrowOnlySet.class) && !anyCall(ModelInference::saysWhetherChanged)) {
-      fitting.removeIf(model -> model instanceof Elements);
+    if (hasCandidate(GrowOnlySet.class) && !anyCall(ModelInference::returnsWhetherChanged)) {
+      candidates.removeIf(model -> model instanceof Elements);
     }
     if (!anyCall(call -> call.f().equals("acquire") || call.f().equals("release"))) {
-      // Without acquire and release, reads of a free lock look like those of a register with nil.
-      fitting.removeIf(model -> model instanceof FencedLock);
+      // Without acquire and release, reads of a free lock look like reads of a register that holds
+      // nil.
+      candidates.removeIf(model -> model instanceof FencedLock);
     }
-    if (fits(FencedLock.class) && fitting.removeIf(model -> model instanceof Mutex)) {
-      // After the fenced lock, which also checks the numbers that acquire returned.
-      fitting.add(new Mutex());
+    if (hasCandidate(FencedLock.class) && candidates.removeIf(model -> model instanceof Mutex)) {
+      // Ranks the mutex after the fenced lock, which also checks the tokens that acquire returned.
+      candidates.add(new Mutex());
     }
-    if (fits(FifoQueue.class) && fits(PriorityQueue.class)) {
+    if (hasCandidate(FifoQueue.class) && hasCandidate(PriorityQueue.class)) {
       QueueModelEvidence order = QueueModelEvidence.of(columns);
-      fitting.removeIf(model ->
+      candidates.removeIf(model ->
           (model instanceof FifoQueue && order.isByPriority())
-              || (model instanceof PriorityQueue && (order.isTheSame() || order.isByAge())));
+              || (model instanceof PriorityQueue && (order.ordersCoincide() || order.isFifo())));
     }
   }
 
-  /** Keeps a model whose updates return old values only if the results look like that. */
+  /** Keeps a model whose updates return old values only if the results look like old values. */
   private void chooseByResultsOfUpdates() {
-    for (Model<?> model : List.copyOf(fitting)) {
+    for (Model<?> model : List.copyOf(candidates)) {
       if (model instanceof OldValueStore store) {
         UpdateResults results =
             UpdateResults.of(
@@ -146,10 +149,10 @@ public final class ModelInference {
                     ? List.of("append")
                     : List.of("put", "write"));
         if (!results.areOldValues()) {
-          fitting.removeIf(other -> other.name().equals(store.name()));
-        } else if (results.hasFirst()) {
+          candidates.removeIf(other -> other.name().equals(store.name()));
+        } else if (results.hasEmptyResult()) {
           // Otherwise the results may as well be versions, and both models are tried.
-          fitting.removeIf(other -> other instanceof OneValue || other instanceof ListAppend);
+          candidates.removeIf(other -> other instanceof OneValue || other instanceof ListAppend);
         }
       }
     }
@@ -158,22 +161,24 @@ public final class ModelInference {
   /** Keeps the counter whose additions return the count only if they return more than an echo. */
   private void chooseByResultsOfAdditions() {
     List<Call> additions = calls.stream().filter(call -> !call.f().equals("read")).toList();
-    if (!fits(AddAndGetCounter.class)
-        || UpdateResults.of(columns, UpdateResults.UPDATES).telling().isEmpty()) {
-      fitting.removeIf(model -> model instanceof AddAndGetCounter);
+    if (!hasCandidate(AddAndGetCounter.class)
+        || UpdateResults.of(columns, UpdateResults.UPDATES).informativeUpdates().isEmpty()) {
+      candidates.removeIf(model -> model instanceof AddAndGetCounter);
     } else if (additions.stream().allMatch(call -> call.known() && call.argument() == null)) {
       // Old counts would begin at 0, and an acknowledgement is always the same number.
       LongSummaryStatistics counts =
           additions.stream()
               .mapToLong(call -> call.result() instanceof Long count ? count : 0)
               .summaryStatistics();
-      fitting.removeIf(
+      candidates.removeIf(
           model -> model instanceof Counter && counts.getMin() == 1 && counts.getMax() > 1);
     }
   }
 
-  /** A read of a collection, if all reads return one although no write has any. */
-  private Optional<Call> readsOtherShape() {
+  /**
+   * Returns the first read if all reads return collections although all writes have single values.
+   */
+  private Optional<Call> findCollectionRead() {
     List<Call> reads =
         calls.stream()
             .filter(call ->
@@ -194,37 +199,42 @@ public final class ModelInference {
   }
 
   /** Says why {@link #of} found no model: names the operation that does not fit, and what to do. */
-  public static String whyNone(Columns columns) {
-    ModelInference guess = new ModelInference(columns);
-    Optional<Call> read = guess.readsOtherShape();
-    if (read.isPresent() && !guess.fitting.isEmpty()) {
+  public static String whyNoModelFits(Columns columns) {
+    ModelInference inference = new ModelInference(columns);
+    Optional<Call> read = inference.findCollectionRead();
+    if (read.isPresent() && !inference.candidates.isEmpty()) {
       return "no model fits: writes have single values, but a %s returns %.80s; choose a check with --checks, or --model (see minos list)"
           .formatted(read.get().f(), read.get().result());
     }
-    Optional<?> step = guess.calls.stream().flatMap(ModelInference::unknownSteps).findFirst();
+    Optional<?> step = inference.calls.stream().flatMap(ModelInference::unknownSteps).findFirst();
     if (step.isPresent()) {
       return "a transaction has the step %.80s, which Minos does not know; it checks transactions of r, w and append"
           .formatted(step.get());
     }
-    // The nearest model knows the most names of operations; of those, it takes the most calls.
+    // The nearest model recognizes the most operation names; ties go to the model that accepts the
+    // most calls.
     Model<?> nearest =
         Models.all().stream()
             .filter(model -> !(model instanceof MultiRegister))
             .max(
                 Comparator.<Model<?>>comparingLong(model ->
-                        guess.calls.stream().filter(call -> !isUnknownName(model, call)).count())
+                        inference.calls.stream()
+                            .filter(call -> !isUnknownName(model, call))
+                            .count())
                     .thenComparingLong(model ->
-                        guess.calls.stream()
-                            .filter(call -> objection(model, call).isEmpty())
+                        inference.calls.stream()
+                            .filter(call -> stepError(model, call).isEmpty())
                             .count()))
             .orElseThrow();
     String names =
-        guess.calls.stream().map(Call::f).distinct().sorted().collect(Collectors.joining(", "));
-    Optional<RuntimeException> shape =
-        guess.calls.stream().anyMatch(call -> isUnknownName(nearest, call))
+        inference.calls.stream().map(Call::f).distinct().sorted().collect(Collectors.joining(", "));
+    Optional<RuntimeException> valueError =
+        inference.calls.stream().anyMatch(call -> isUnknownName(nearest, call))
             ? Optional.empty()
-            : guess.calls.stream().flatMap(call -> objection(nearest, call).stream()).findFirst();
-    return shape
+            : inference.calls.stream()
+                .flatMap(call -> stepError(nearest, call).stream())
+                .findFirst();
+    return valueError
         .map(why ->
             "no model fits the values of its operations (%s); the nearest is %s, but %.200s"
                 .formatted(names, nearest.name(), why.getMessage()))
@@ -237,11 +247,11 @@ public final class ModelInference {
 
   private static boolean isUnknownName(Model<?> model, Call call) {
     Call bare = new Call(call.f(), 1L, false, null);
-    return objection(model, bare).filter(UnknownOperationException.class::isInstance).isPresent();
+    return stepError(model, bare).filter(UnknownOperationException.class::isInstance).isPresent();
   }
 
-  private boolean fits(Class<?> kind) {
-    return fitting.stream().anyMatch(kind::isInstance);
+  private boolean hasCandidate(Class<?> kind) {
+    return candidates.stream().anyMatch(kind::isInstance);
   }
 
   private boolean anyCall(Predicate<Call> condition) {
@@ -249,7 +259,7 @@ public final class ModelInference {
   }
 
   /** Whether the argument is {@code [null, value]}: only the store knows the next version. */
-  private static boolean leavesVersionOpen(Call call) {
+  private static boolean hasNullVersion(Call call) {
     return call.argument() instanceof List<?> pair && pair.size() == 2 && pair.getFirst() == null;
   }
 
@@ -257,7 +267,7 @@ public final class ModelInference {
     return call.f().equals("read") && call.result() instanceof List;
   }
 
-  static boolean saysWhetherChanged(Call call) {
+  static boolean returnsWhetherChanged(Call call) {
     return (call.f().equals("add") || call.f().equals("remove"))
         && call.known()
         && call.argument() != null
@@ -273,7 +283,7 @@ public final class ModelInference {
                 step instanceof List<?> parts
                     && (parts.size() == 3 || (parts.size() == 2 && "r".equals(parts.getFirst())))
                     && parts.getFirst() instanceof String verb
-                    && STEPS.contains(verb));
+                    && STEP_NAMES.contains(verb));
   }
 
   private static Stream<?> unknownSteps(Call call) {
@@ -282,7 +292,7 @@ public final class ModelInference {
             .filter(step ->
                 step instanceof List<?> parts
                     && !parts.isEmpty()
-                    && !STEPS.contains(String.valueOf(parts.getFirst())))
+                    && !STEP_NAMES.contains(String.valueOf(parts.getFirst())))
         : Stream.empty();
   }
 
@@ -291,12 +301,12 @@ public final class ModelInference {
    * reveal little about the model.
    */
   private static List<Call> sample(Columns columns) {
-    int[] looked = new int[3 * columns.fs()];
+    int[] sampleCounts = new int[3 * columns.fs()];
     List<Call> calls = new ArrayList<>();
     for (int operation = 0; operation < columns.size(); operation++) {
       boolean ok = columns.isOk(operation);
       int kind = !ok ? 0 : columns.result(operation) == Values.NIL ? 1 : 2;
-      if (looked[3 * columns.f(operation) + kind]++ < SAMPLE) {
+      if (sampleCounts[3 * columns.f(operation) + kind]++ < SAMPLE_SIZE) {
         calls.add(CallsByObject.call(columns, operation));
       }
     }
@@ -304,10 +314,10 @@ public final class ModelInference {
   }
 
   private static boolean supportsAll(Model<?> model, List<Call> calls) {
-    return calls.stream().allMatch(call -> objection(model, call).isEmpty());
+    return calls.stream().allMatch(call -> stepError(model, call).isEmpty());
   }
 
-  private static <S> Optional<RuntimeException> objection(Model<S> model, Call call) {
+  private static <S> Optional<RuntimeException> stepError(Model<S> model, Call call) {
     try {
       model.step(model.initial(), call);
       return Optional.empty();

@@ -20,15 +20,15 @@ import minos.history.format.FieldNames;
 import minos.model.Models;
 import minos.model.OneValue;
 
-/** Finds what a history says that its check does not use, so that nothing is ignored silently. */
+/** Finds the data in a history that its check does not use, so that nothing is ignored silently. */
 public final class UnusedInput {
-  /** The further fields that checks use, or that say nothing about consistency. */
-  private static final Set<String> KNOWN =
+  /** The extra fields that checks use, or that are irrelevant to consistency. */
+  private static final Set<String> KNOWN_FIELDS =
       Set.of(
-          FinalReads.MARK,
+          FinalReads.FINAL_FIELD,
           RecordedProcess.FIELD,
-          KafkaCheck.REWINDS,
-          KafkaCheck.REBALANCES,
+          KafkaCheck.REWIND_FIELD,
+          KafkaCheck.REBALANCE_FIELD,
           CausalRegisterCheck.LINK,
           CausalRegisterCheck.POSITION,
           "exception",
@@ -43,25 +43,27 @@ public final class UnusedInput {
           "client",
           "thread");
 
-  private static final int NAMED_MAX = 8;
+  private static final int LISTED_FIELDS_MAX = 8;
 
   private UnusedInput() {}
 
-  /** The further fields that no check reads, in words; empty if there are none. */
-  public static Optional<String> fields(Columns columns, FieldNames mapped) {
+  /** Returns a warning about the extra fields that no check reads; empty if there are none. */
+  public static Optional<String> unusedFieldsWarning(Columns columns, FieldNames mapped) {
     Set<String> names = unusedFields(columns);
-    names.removeAll(mapped.theirs().values());
+    names.removeAll(mapped.customNames().values());
     return names.isEmpty()
         ? Optional.empty()
         : Optional.of(
             "no check uses the %s %s; if one has the key, value or result, name it with --fields, such as key=%s"
                 .formatted(
-                    names.size() == 1 ? "field" : "fields", shown(names), names.iterator().next()));
+                    names.size() == 1 ? "field" : "fields",
+                    formatNames(names),
+                    names.iterator().next()));
   }
 
-  private static String shown(Set<String> names) {
-    return names.stream().limit(NAMED_MAX).collect(Collectors.joining(", "))
-        + (names.size() > NAMED_MAX ? ", ..." : "");
+  private static String formatNames(Set<String> names) {
+    return names.stream().limit(LISTED_FIELDS_MAX).collect(Collectors.joining(", "))
+        + (names.size() > LISTED_FIELDS_MAX ? ", ..." : "");
   }
 
   private static Set<String> unusedFields(Columns columns) {
@@ -74,15 +76,15 @@ public final class UnusedInput {
       int operation = columns.event(event) >> 1;
       int value =
           (columns.event(event) & 1) == 0 ? columns.argument(operation) : columns.result(operation);
-      fields.forEach((name, held) -> {
-        // An error is no news if the operation failed or timed out.
+      fields.forEach((name, fieldValue) -> {
+        // An error is expected if the operation failed or timed out.
         boolean isKnown =
             name.equals("error")
-                ? !columns.isOk(operation) || "".equals(held)
-                : KNOWN.contains(name.toLowerCase(Locale.ROOT));
-        boolean isRawAnswer = name.equals(Op.EXCHANGE) && held instanceof List<?>;
-        boolean isNew = held != null && !isKnown && !isRawAnswer && !names.contains(name);
-        if (isNew && columns.values().find(held) != value) {
+                ? !columns.isOk(operation) || "".equals(fieldValue)
+                : KNOWN_FIELDS.contains(name.toLowerCase(Locale.ROOT));
+        boolean isRawAnswer = name.equals(Op.EXCHANGE) && fieldValue instanceof List<?>;
+        boolean isNew = fieldValue != null && !isKnown && !isRawAnswer && !names.contains(name);
+        if (isNew && columns.values().find(fieldValue) != value) {
           names.add(name);
         }
       });
@@ -91,12 +93,12 @@ public final class UnusedInput {
   }
 
   /** Why the history cannot be checked, if it has writes but not a single value. */
-  public static Optional<String> noValues(Columns columns) {
+  public static Optional<String> noValuesError(Columns columns) {
     boolean hasNone =
         IntStream.range(0, columns.size())
-            .allMatch(one ->
-                columns.argument(one) == Values.NIL
-                    && (!columns.isOk(one) || columns.result(one) == Values.NIL));
+            .allMatch(operation ->
+                columns.argument(operation) == Values.NIL
+                    && (!columns.isOk(operation) || columns.result(operation) == Values.NIL));
     if (!hasNone || writesOfNil(columns) == 0) {
       return Optional.empty();
     }
@@ -106,22 +108,22 @@ public final class UnusedInput {
             + (names.isEmpty()
                 ? "record what each write wrote and each read found in the field \"value\""
                 : "name the field that has it with --fields value=NAME (the events have %s)"
-                    .formatted(shown(names))));
+                    .formatted(formatNames(names))));
   }
 
   private static long writesOfNil(Columns columns) {
-    boolean[] writes = UpdateResults.named(columns, List.of("write", "put"));
+    boolean[] writes = UpdateResults.nameMask(columns, List.of("write", "put"));
     return Indices.where(
             columns.size(),
-            one ->
-                writes[columns.f(one)]
-                    && columns.argument(one) == Values.NIL
-                    && !columns.isFailed(one))
+            operation ->
+                writes[columns.f(operation)]
+                    && columns.argument(operation) == Values.NIL
+                    && !columns.isFailed(operation))
         .length;
   }
 
-  /** Warnings about the values that a built-in model lacks. */
-  public static Optional<String> missingValues(Columns columns, String model) {
+  /** Returns a warning if a register model treats writes without a value as writes of nil. */
+  public static Optional<String> missingValuesWarning(Columns columns, String model) {
     long nil = Models.named(model).orElse(null) instanceof OneValue ? writesOfNil(columns) : 0;
     return nil == 0
         ? Optional.empty()

@@ -11,14 +11,15 @@ import minos.history.Indices;
 import minos.history.Values;
 
 /**
- * What some updates of a history returned. Most models ignore that, which is right only if it
- * repeats the argument or merely acknowledges it.
+ * The results of some updates of a history. Most models ignore an update's result, which is right
+ * only if it echoes the argument or is a mere acknowledgement.
  *
- * @param telling the operations whose results say more than that
+ * @param informativeUpdates the operations whose results carry more information
  * @param areOldValues whether all results can be values that the updates replaced
- * @param hasFirst whether some update returned nothing, as the first one of a key would
+ * @param hasEmptyResult whether some update returned nothing, as the first update of a key would
  */
-record UpdateResults(List<Integer> telling, boolean areOldValues, boolean hasFirst) {
+record UpdateResults(
+    List<Integer> informativeUpdates, boolean areOldValues, boolean hasEmptyResult) {
   /** The operations of built-in models and checks whose result may be a mere acknowledgement. */
   static final List<String> UPDATES =
       List.of(
@@ -31,46 +32,50 @@ record UpdateResults(List<Integer> telling, boolean areOldValues, boolean hasFir
 
   /** The results of the operations with these names. */
   static UpdateResults of(Columns columns, List<String> names) {
-    boolean[] does = named(columns, names);
+    boolean[] isSelected = nameMask(columns, names);
     int[] differing =
         Indices.where(
             columns.size(),
-            one ->
-                does[columns.f(one)]
-                    && columns.isOk(one)
-                    && columns.result(one) != columns.argument(one));
+            operation ->
+                isSelected[columns.f(operation)]
+                    && columns.isOk(operation)
+                    && columns.result(operation) != columns.argument(operation));
     Values values = columns.values();
     BitSet written = new BitSet();
-    for (int one = 0; one < columns.size() && differing.length > 0; one++) {
-      written.set(columns.argument(one));
-      written.set(Math.max(Values.NIL, values.second(columns.argument(one))));
+    for (int operation = 0; operation < columns.size() && differing.length > 0; operation++) {
+      written.set(columns.argument(operation));
+      written.set(Math.max(Values.NIL, values.second(columns.argument(operation))));
     }
     int empty = values.find("");
     IntPredicate isNothing =
-        one -> columns.result(one) == Values.NIL || columns.result(one) == empty;
-    List<Integer> telling =
+        operation -> columns.result(operation) == Values.NIL || columns.result(operation) == empty;
+    List<Integer> informativeUpdates =
         Arrays.stream(differing)
             .filter(isNothing.negate())
-            .filter(one -> !isAcknowledgement(columns, one, written))
+            .filter(operation -> !isAcknowledgement(columns, operation, written))
             .boxed()
             .toList();
-    if (telling.isEmpty()) {
-      return new UpdateResults(telling, false, false);
+    if (informativeUpdates.isEmpty()) {
+      return new UpdateResults(informativeUpdates, false, false);
     }
-    int all =
-        Indices.where(columns.size(), one -> does[columns.f(one)] && columns.isOk(one)).length;
+    int successCount =
+        Indices.where(
+                columns.size(),
+                operation -> isSelected[columns.f(operation)] && columns.isOk(operation))
+            .length;
     boolean areOld =
-        2L * differing.length > all
-            && telling.stream()
-                .allMatch(one ->
+        2L * differing.length > successCount
+            && informativeUpdates.stream()
+                .allMatch(operation ->
                     names.contains("append")
-                        ? isOldText(columns, one)
-                        : written.get(columns.result(one)));
-    return new UpdateResults(telling, areOld, Arrays.stream(differing).anyMatch(isNothing));
+                        ? returnsOldString(columns, operation)
+                        : written.get(columns.result(operation)));
+    return new UpdateResults(
+        informativeUpdates, areOld, Arrays.stream(differing).anyMatch(isNothing));
   }
 
-  /** For each name in the columns, whether it is among these. */
-  static boolean[] named(Columns columns, List<String> names) {
+  /** Returns, for each operation name in the columns, whether it is among the given names. */
+  static boolean[] nameMask(Columns columns, List<String> names) {
     boolean[] named = new boolean[columns.fs()];
     for (int f = 0; f < named.length; f++) {
       named[f] = names.contains(columns.fAt(f));
@@ -78,7 +83,10 @@ record UpdateResults(List<Integer> telling, boolean areOldValues, boolean hasFir
     return named;
   }
 
-  /** A 0 may as well be an old count or a refused cas, and any written value the one replaced. */
+  /**
+   * Whether the result merely acknowledges the update. A 0 may instead be an old count or a refused
+   * cas, and a value that was written may be the replaced value.
+   */
   private static boolean isAcknowledgement(Columns columns, int update, BitSet written) {
     String f = columns.fAt(columns.f(update));
     String result =
@@ -88,8 +96,11 @@ record UpdateResults(List<Integer> telling, boolean areOldValues, boolean hasFir
         && !(written.get(columns.result(update)) && f.matches("put|write"));
   }
 
-  /** Some stores return the text after the append instead. */
-  private static boolean isOldText(Columns columns, int append) {
+  /**
+   * Whether the result can be the string before the append. Some stores return the string after the
+   * append instead.
+   */
+  private static boolean returnsOldString(Columns columns, int append) {
     return columns.values().get(columns.result(append)) instanceof String text
         && !text.endsWith(String.valueOf(columns.values().get(columns.argument(append))));
   }

@@ -1,6 +1,6 @@
 /**
- * Infers what a recorded history is to be checked for, and finds what of it that check would not
- * use. Pure, except that {@link minos.recorded.infer.JepsenTest} reads files. Read {@link
+ * Infers how to check a recorded history, and finds the data that this check would ignore. Pure,
+ * except that {@link minos.recorded.infer.JepsenTest} reads files. Read {@link
  * minos.recorded.infer.ModelInference} first.
  */
 @NullMarked

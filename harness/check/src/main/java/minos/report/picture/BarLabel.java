@@ -5,28 +5,30 @@ import java.util.stream.Stream;
 /** Chooses labels that fit into the bars of a chart and are still meaningful. */
 public final class BarLabel {
   /** With fewer characters, only {@code rea…} or {@code cas …} would remain. */
-  private static final int CUT_MIN = 12;
+  private static final int TRUNCATED_CHARS_MIN = 12;
 
   private BarLabel() {}
 
   /**
    * The label of an operation, shortened if necessary; empty if too little would remain.
    *
-   * @param room in characters
+   * @param maxChars the available width in characters
    */
-  public static String ofOperation(String label, int room) {
-    return label.length() > room && room < CUT_MIN ? "" : ChartFrame.shortened(label, room);
+  public static String ofOperation(String label, int maxChars) {
+    return label.length() > maxChars && maxChars < TRUNCATED_CHARS_MIN
+        ? ""
+        : ChartFrame.shortened(label, maxChars);
   }
 
   /**
    * The longest label of a fault that fits: {@code partition-halves n1 | n2 n3}, {@code
    * partition-halves} or {@code partition}; otherwise empty.
    *
-   * @param room in characters
+   * @param maxChars the available width in characters
    */
-  public static String ofFault(String label, int room) {
+  public static String ofFault(String label, int maxChars) {
     return Stream.of(label, label.split(" ", 2)[0], label.split("[ -]", 2)[0])
-        .filter(text -> text.length() <= room)
+        .filter(text -> text.length() <= maxChars)
         .findFirst()
         .orElse("");
   }

@@ -11,7 +11,7 @@ public final class ChartFrame {
   public static final double LEFT = 84;
   public static final double RIGHT = 1098;
 
-  /** Of the labels of faults, in a wide font such as DejaVu Sans. */
+  /** The width of a character in fault labels, in a wide font such as DejaVu Sans. */
   public static final double CHARACTER_WIDTH = 6.2;
 
   public static final double STRIP_HEIGHT = 4;
@@ -20,10 +20,10 @@ public final class ChartFrame {
   private ChartFrame() {}
 
   /**
-   * The row of each fault, if so many overlap that their bands would be one grey block; else empty.
-   * Each is then a strip in the first row that is free.
+   * Assigns each fault to the first free row, where it is drawn as a thin strip. Returns an empty
+   * list unless so many faults overlap that their bands would merge into one grey block.
    */
-  public static List<Integer> rows(List<? extends Band> faults) {
+  public static List<Integer> stripRows(List<? extends Band> faults) {
     List<Long> ends = new ArrayList<>();
     List<Integer> rows = new ArrayList<>();
     for (Band fault : faults) {
@@ -41,7 +41,7 @@ public final class ChartFrame {
     return ends.size() > 2 ? rows : List.of();
   }
 
-  public static String look(Band fault, List<Integer> rows) {
+  public static String cssClass(Band fault, List<Integer> rows) {
     return !fault.proven() ? "band unproven" : rows.isEmpty() ? "band" : "band strip";
   }
 
@@ -58,10 +58,10 @@ public final class ChartFrame {
   }
 
   /** Draws fault bands, with labels at the top as far as they fit. */
-  public static void bands(
+  public static void drawBands(
       MarkupWriter markup, TimeAxis axis, List<? extends Band> faults, double top, double bottom) {
-    double labelled = LEFT;
-    List<Integer> rows = rows(faults);
+    double lastLabelEnd = LEFT;
+    List<Integer> rows = stripRows(faults);
     for (int i = 0; i < faults.size(); i++) {
       Band fault = faults.get(i);
       if (!axis.shows(fault.from(), fault.to())) {
@@ -69,18 +69,18 @@ public final class ChartFrame {
       }
       double left = axis.x(fault.from());
       double width = Math.max(1, axis.x(fault.to()) - left);
-      markup.open("g", "class", look(fault, rows));
+      markup.open("g", "class", cssClass(fault, rows));
       markup.leaf("title", fault.label());
       double y = rows.isEmpty() ? top : top + 12 + rows.get(i) * STRIP_HEIGHT;
       Svg.rect(markup, left, y, width, rows.isEmpty() ? bottom - top : STRIP_HEIGHT - 1);
-      double textLeft = Math.max(left + 3, labelled);
-      int fits = (int) ((axis.right() - textLeft) / CHARACTER_WIDTH);
-      if (textLeft < left + Math.max(width, 60) && fits > 4) {
-        int room = Math.min(fits, Math.max(10, (int) (width / CHARACTER_WIDTH)));
-        String label = BarLabel.ofFault(fault.label(), room);
+      double textLeft = Math.max(left + 3, lastLabelEnd);
+      int charsToEdge = (int) ((axis.right() - textLeft) / CHARACTER_WIDTH);
+      if (textLeft < left + Math.max(width, 60) && charsToEdge > 4) {
+        int maxChars = Math.min(charsToEdge, Math.max(10, (int) (width / CHARACTER_WIDTH)));
+        String label = BarLabel.ofFault(fault.label(), maxChars);
         if (!label.isEmpty()) {
           markup.leaf("text", label, "x", textLeft, "y", top + 10);
-          labelled = textLeft + label.length() * CHARACTER_WIDTH + 6;
+          lastLabelEnd = textLeft + label.length() * CHARACTER_WIDTH + 6;
         }
       }
       markup.close();
@@ -88,7 +88,7 @@ public final class ChartFrame {
   }
 
   /** Draws ticks in seconds, and a mark where a period is left out. */
-  public static void axis(MarkupWriter markup, TimeAxis axis, double top, double bottom) {
+  public static void drawAxis(MarkupWriter markup, TimeAxis axis, double top, double bottom) {
     markup.open("g", "class", "axis");
     for (long tick : axis.ticks()) {
       double x = axis.x(tick);
@@ -118,7 +118,7 @@ public final class ChartFrame {
   }
 
   /** Defines the clip path {@code plot}, which hides everything left and right of the axis. */
-  public static void clip(MarkupWriter markup, double bottom) {
+  public static void defineClipPath(MarkupWriter markup, double bottom) {
     markup.open("defs").open("clipPath", "id", "plot");
     markup.empty("rect", "x", LEFT, "y", 0, "width", RIGHT - LEFT, "height", bottom);
     markup.close().close();

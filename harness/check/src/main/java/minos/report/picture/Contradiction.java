@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param key the object, or null if there is only one
  * @param core its operations, ordered by start time
- * @param refused index of the operation that fits no order of the others
+ * @param refusedIndex index of the operation that fits no order of the others
  * @param rule name of the anomaly: {@code stale read}
  * @param sentence describes the anomaly in this history
  * @param keyedSentence the same with the key, if there is one: {@code stale read on key 3: ...}
@@ -27,16 +27,16 @@ import org.jspecify.annotations.Nullable;
 public record Contradiction(
     @Nullable Object key,
     List<OperationSpan> core,
-    long refused,
+    long refusedIndex,
     String rule,
     String sentence,
     Reason keyedSentence,
     Details details) {
 
   /**
-   * What is computed only if a report shows it.
+   * The details that are computed only if a report shows them.
    *
-   * @param explanation step by step, one sentence each
+   * @param explanation one sentence for each step of the argument
    * @param order the longest legal order: indices of its operations, with the state after each
    */
   public record Details(
@@ -65,21 +65,21 @@ public record Contradiction(
   }
 
   /**
-   * The operations to show: all, or those around the one that fits no order.
+   * The operations to show: all of them, or a window around the operation that fits no order.
    *
-   * @param most maximum number
+   * @param maxOperations the maximum number of operations
    */
-  public List<OperationSpan> excerpt(int most) {
-    if (core.size() <= most) {
+  public List<OperationSpan> excerpt(int maxOperations) {
+    if (core.size() <= maxOperations) {
       return core;
     }
     int at = 0;
-    while (at < core.size() - 1 && core.get(at).index() != refused) {
+    while (at < core.size() - 1 && core.get(at).index() != refusedIndex) {
       at++;
     }
     // Earlier operations explain more than later ones.
-    int to = Math.min(core.size(), Math.max(most, at + 1 + most / 4));
-    return core.subList(to - most, to);
+    int to = Math.min(core.size(), Math.max(maxOperations, at + 1 + maxOperations / 4));
+    return core.subList(to - maxOperations, to);
   }
 
   private static Contradiction of(Counterexample counterexample) {
@@ -90,10 +90,11 @@ public record Contradiction(
         counterexample.certificate().rule(),
         counterexample.sentence(),
         ViolationExplainer.sentence(counterexample.certificate(), counterexample.refused().key()),
-        new Details(counterexample.explanation(), () -> inOrder(counterexample.order().get())));
+        new Details(
+            counterexample.explanation(), () -> statesByIndex(counterexample.order().get())));
   }
 
-  private static SequencedMap<Long, String> inOrder(List<Step> steps) {
+  private static SequencedMap<Long, String> statesByIndex(List<Step> steps) {
     SequencedMap<Long, String> states = new LinkedHashMap<>();
     steps.forEach(step -> states.put(step.operation().invocation().index(), step.state()));
     return states;

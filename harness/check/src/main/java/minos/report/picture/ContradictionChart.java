@@ -21,22 +21,22 @@ import minos.report.picture.TimeAxis.Interval;
  * @param spans operations on this object, ordered by start time
  * @param core indices of the operations in the contradiction
  * @param order the longest legal order: indices of its operations, with the state after each
- * @param refused index of the operation that fits no order
+ * @param refusedIndex index of the operation that fits no order
  */
 public record ContradictionChart(
     List<OperationSpan> spans,
     Set<Long> core,
     SequencedMap<Long, String> order,
-    long refused,
+    long refusedIndex,
     List<? extends ChartFrame.Band> faults) {
-  private static final int DRAWN_MAX = 300;
-  private static final int IN_IMAGE_MAX = 40;
+  private static final int CONTEXT_OPERATIONS_MAX = 300;
+  private static final int IMAGE_OPERATIONS_MAX = 40;
   private static final int LANES_MAX = 40;
   private static final double LANE_HEIGHT = 28;
   private static final double BAR_HEIGHT = 19;
   private static final double TOP = 32;
   private static final double CHARACTER_WIDTH = 6.3;
-  private static final int OVER_MAX = 30;
+  private static final int TOP_LABEL_CHARS_MAX = 30;
 
   /** Draws a part of a page, with a caption. */
   public void draw(MarkupWriter markup) {
@@ -45,7 +45,7 @@ public record ContradictionChart(
       return;
     }
     TimeAxis axis = axis();
-    List<OperationSpan> drawn = drawn(axis);
+    List<OperationSpan> drawn = spansToDraw(axis);
     Map<Integer, Integer> lanes = lanes(drawn);
     markup.open("div", "class", "scroll");
     Svg.open(
@@ -59,21 +59,21 @@ public record ContradictionChart(
   }
 
   /** Draws the smallest contradiction as an SVG file, for bug reports and other pages. */
-  public static String image(Contradiction found, List<? extends ChartFrame.Band> faults) {
-    List<OperationSpan> spans = found.excerpt(IN_IMAGE_MAX);
+  public static String image(Contradiction contradiction, List<? extends ChartFrame.Band> faults) {
+    List<OperationSpan> spans = contradiction.excerpt(IMAGE_OPERATIONS_MAX);
     return new ContradictionChart(
             spans,
             spans.stream().map(OperationSpan::index).collect(Collectors.toSet()),
-            found.details().order().get(),
-            found.refused(),
+            contradiction.details().order().get(),
+            contradiction.refusedIndex(),
             faults)
-        .file();
+        .standaloneSvg();
   }
 
   /** Draws an SVG file that stands alone. */
-  private String file() {
+  private String standaloneSvg() {
     TimeAxis axis = axis();
-    List<OperationSpan> drawn = drawn(axis);
+    List<OperationSpan> drawn = spansToDraw(axis);
     Map<Integer, Integer> lanes = lanes(drawn);
     int width = (int) ChartFrame.WIDTH;
     int height = (int) height(lanes);
@@ -106,16 +106,17 @@ public record ContradictionChart(
   private void lanes(
       MarkupWriter markup, TimeAxis axis, List<OperationSpan> drawn, Map<Integer, Integer> lanes) {
     double bottom = bottom(lanes);
-    ChartFrame.bands(markup, axis, faults, TOP - 14, bottom);
-    ChartFrame.axis(markup, axis, TOP, bottom);
+    ChartFrame.drawBands(markup, axis, faults, TOP - 14, bottom);
+    ChartFrame.drawAxis(markup, axis, TOP, bottom);
     LabelSpace labels = new LabelSpace();
     lanes.forEach((process, lane) -> {
       markup.leaf("text", "process " + process, "class", "lane", "x", 4, "y", middle(lane) + 4);
-      List<OperationSpan> own = drawn.stream().filter(span -> span.process() == process).toList();
-      // What fits no order is the first to get a label.
-      own.stream()
-          .sorted(Comparator.comparing(span -> span.index() != refused))
-          .forEach(span -> bar(markup, axis, span, lane, own, labels));
+      List<OperationSpan> laneSpans =
+          drawn.stream().filter(span -> span.process() == process).toList();
+      // The operation that fits no order gets its label first.
+      laneSpans.stream()
+          .sorted(Comparator.comparing(span -> span.index() != refusedIndex))
+          .forEach(span -> drawBar(markup, axis, span, lane, laneSpans, labels));
     });
     LinearizationPath.draw(markup, steps(axis, drawn, lanes));
   }
@@ -147,13 +148,13 @@ public record ContradictionChart(
   }
 
   /** The operations to draw: all of the contradiction, and others up to a limit. */
-  private List<OperationSpan> drawn(TimeAxis axis) {
+  private List<OperationSpan> spansToDraw(TimeAxis axis) {
     List<OperationSpan> drawn = new ArrayList<>();
     int others = 0;
     for (OperationSpan span : spans) {
       if (isInContradiction(span)) {
         drawn.add(span);
-      } else if (isNear(axis, span) && others < DRAWN_MAX) {
+      } else if (isNear(axis, span) && others < CONTEXT_OPERATIONS_MAX) {
         drawn.add(span);
         others++;
       }
@@ -191,29 +192,29 @@ public record ContradictionChart(
     return TOP + lane * LANE_HEIGHT + LANE_HEIGHT / 2;
   }
 
-  private void bar(
+  private void drawBar(
       MarkupWriter markup,
       TimeAxis axis,
       OperationSpan span,
       int lane,
-      List<OperationSpan> own,
+      List<OperationSpan> laneSpans,
       LabelSpace labels) {
     double left = axis.x(span.from());
-    double right = axis.x(Math.min(span.to(), limit(axis, span, own)));
+    double right = axis.x(Math.min(span.to(), latestBarEnd(axis, span, laneSpans)));
     double width = Math.max(3, right - left);
     double top = middle(lane) - BAR_HEIGHT / 2;
-    markup.open("g", "class", look(span));
+    markup.open("g", "class", cssClass(span));
     markup.leaf("title", title(span));
     markup.empty("rect", "x", left, "y", top, "width", width, "height", BAR_HEIGHT, "rx", 2);
     String label = label(span);
     if (label.length() * CHARACTER_WIDTH < width) {
       markup.leaf("text", label, "x", left + 4, "y", middle(lane) + 4);
     } else if (core.contains(span.index())) {
-      String over = BarLabel.ofOperation(label, OVER_MAX);
-      double room = over.length() * CHARACTER_WIDTH;
-      double x = Math.min(left, axis.right() - room);
-      if (labels.take(lane, x, x + room)) {
-        markup.leaf("text", over, "x", x, "y", top - 1, "class", "over");
+      String topLabel = BarLabel.ofOperation(label, TOP_LABEL_CHARS_MAX);
+      double labelWidth = topLabel.length() * CHARACTER_WIDTH;
+      double x = Math.min(left, axis.right() - labelWidth);
+      if (labels.tryReserve(lane, x, x + labelWidth)) {
+        markup.leaf("text", topLabel, "x", x, "y", top - 1, "class", "over");
       }
     }
     markup.close();
@@ -223,17 +224,18 @@ public record ContradictionChart(
    * The time up to which an operation without end is drawn: the start of the next one in its lane,
    * or the end of the chart.
    */
-  private static long limit(TimeAxis axis, OperationSpan span, List<OperationSpan> own) {
-    return own.stream()
+  private static long latestBarEnd(
+      TimeAxis axis, OperationSpan span, List<OperationSpan> laneSpans) {
+    return laneSpans.stream()
         .filter(other -> other.from() > span.from())
         .mapToLong(OperationSpan::from)
         .min()
         .orElse(axis.to());
   }
 
-  private String look(OperationSpan span) {
+  private String cssClass(OperationSpan span) {
     String outcome = span.outcome().name().toLowerCase(Locale.ROOT);
-    if (span.index() == refused) {
+    if (span.index() == refusedIndex) {
       return "op " + outcome + " refused";
     }
     return core.contains(span.index()) ? "op " + outcome : "op " + outcome + " dim";

@@ -7,23 +7,23 @@ import java.util.Map;
 
 /** Keeps track of the free space beside the bars of a chart, so that labels do not overlap. */
 public final class LabelSpace {
-  private record Taken(double from, double to) {}
+  private record Reservation(double from, double to) {}
 
-  private final Map<Integer, List<Taken>> lanes = new HashMap<>();
+  private final Map<Integer, List<Reservation>> lanes = new HashMap<>();
 
   /** Reserves a part of a lane, so that no label is drawn there. */
-  public void block(int lane, double from, double to) {
-    lanes.computeIfAbsent(lane, any -> new ArrayList<>()).add(new Taken(from, to));
+  public void reserve(int lane, double from, double to) {
+    lanes.computeIfAbsent(lane, any -> new ArrayList<>()).add(new Reservation(from, to));
   }
 
   /** Reserves a part of a lane for a label; returns false if some of it is already reserved. */
-  public boolean take(int lane, double from, double to) {
-    for (Taken taken : lanes.getOrDefault(lane, List.of())) {
-      if (from < taken.to() && to > taken.from()) {
+  public boolean tryReserve(int lane, double from, double to) {
+    for (Reservation reservation : lanes.getOrDefault(lane, List.of())) {
+      if (from < reservation.to() && to > reservation.from()) {
         return false;
       }
     }
-    block(lane, from, to);
+    reserve(lane, from, to);
     return true;
   }
 }

@@ -13,8 +13,8 @@ final class LinearizationPath {
   /**
    * An operation in the order.
    *
-   * @param state of the object after it, in words
-   * @param from horizontal position at which the operation began; {@code to} is where it ended
+   * @param state a description of the object's state after the operation
+   * @param from the horizontal position at which the operation began; {@code to} is where it ended
    */
   record Step(String state, double from, double to, double y) {}
 

@@ -14,12 +14,12 @@ import org.jspecify.annotations.Nullable;
 /**
  * An operation with its start, end and outcome.
  *
- * @param invoked the invocation; its index identifies the operation
- * @param ended the completion; null if the history ends first
+ * @param invocation the invocation; its index identifies the operation
+ * @param completion the completion; null if the history ends first
  */
-public record OperationSpan(Op invoked, @Nullable Op ended) {
+public record OperationSpan(Op invocation, @Nullable Op completion) {
   /** Longer values are truncated. */
-  private static final int TEXT_MAX = 120;
+  private static final int VALUE_CHARS_MAX = 120;
 
   /** The client operations of a history, ordered by start time. */
   public static List<OperationSpan> of(History history) {
@@ -31,24 +31,26 @@ public record OperationSpan(Op invoked, @Nullable Op ended) {
   }
 
   public Operation operation() {
-    return new Operation(invoked, Optional.ofNullable(ended));
+    return new Operation(invocation, Optional.ofNullable(completion));
   }
 
   public long index() {
-    return invoked.index();
+    return invocation.index();
   }
 
   public int process() {
-    return invoked.process();
+    return invocation.process();
   }
 
   public long from() {
-    return invoked.time();
+    return invocation.time();
   }
 
   /** The time at which the outcome became known; {@link Long#MAX_VALUE} if it is unknown. */
   public long to() {
-    return ended == null || ended.type() == Op.Type.INFO ? Long.MAX_VALUE : ended.time();
+    return completion == null || completion.type() == Op.Type.INFO
+        ? Long.MAX_VALUE
+        : completion.time();
   }
 
   /**
@@ -56,39 +58,39 @@ public record OperationSpan(Op invoked, @Nullable Op ended) {
    * Long#MAX_VALUE} if the history ends first.
    */
   public long waitedUntil() {
-    return ended == null ? Long.MAX_VALUE : ended.time();
+    return completion == null ? Long.MAX_VALUE : completion.time();
   }
 
-  /** The time of the completion; that of the invocation if there is none. */
+  /** The time of the completion, or of the invocation if there is no completion. */
   public long lastKnownTime() {
     return from() + Math.max(0, latency());
   }
 
   /** The outcome: OK, FAIL or INFO; INFO also if the history ends before the operation. */
   public Op.Type outcome() {
-    return ended == null ? Op.Type.INFO : ended.type();
+    return completion == null ? Op.Type.INFO : completion.type();
   }
 
   /** The time until the completion in nanoseconds; -1 if there is none. */
   public long latency() {
-    return ended == null ? -1 : ended.time() - invoked.time();
+    return completion == null ? -1 : completion.time() - invocation.time();
   }
 
   /** The invocation as text: {@code write 3}, {@code read}, {@code cas [1, 2]}. */
   public String call() {
-    Object argument = invoked.value();
-    return argument == null ? invoked.f() : invoked.f() + " " + text(argument);
+    Object argument = invocation.value();
+    return argument == null ? invocation.f() : invocation.f() + " " + text(argument);
   }
 
   /** The completion as text: {@code ok 3}, {@code fail}, {@code info: timeout}. */
   public String result() {
-    if (ended == null) {
+    if (completion == null) {
       return "info: no response";
     }
-    Object error = ended.extra().get("error");
+    Object error = completion.extra().get("error");
     String cause = error == null ? "" : ": " + shortened(error);
-    return switch (ended.type()) {
-      case OK -> isInformative(ended.value()) ? "ok " + text(ended.value()) : "ok";
+    return switch (completion.type()) {
+      case OK -> isInformative(completion.value()) ? "ok " + text(completion.value()) : "ok";
       case FAIL -> "fail" + cause;
       case INFO, INVOKE -> "info" + cause;
     };
@@ -96,13 +98,16 @@ public record OperationSpan(Op invoked, @Nullable Op ended) {
 
   /** The node that answered; empty if the system does not report it. */
   public String node() {
-    Object node = ended == null ? null : ended.extra().get("node");
+    Object node = completion == null ? null : completion.extra().get("node");
     return node == null ? "" : shortened(node);
   }
 
-  /** Its requests, redirects and raw answers; empty if its client does not record them. */
+  /**
+   * The operation's requests, redirects and raw responses; empty if its client does not record
+   * them.
+   */
   public List<String> exchange() {
-    return ended != null && ended.extra().get(Op.EXCHANGE) instanceof List<?> entries
+    return completion != null && completion.extra().get(Op.EXCHANGE) instanceof List<?> entries
         ? entries.stream().map(String::valueOf).toList()
         : List.of();
   }
@@ -118,8 +123,8 @@ public record OperationSpan(Op invoked, @Nullable Op ended) {
   }
 
   private boolean isInformative(@Nullable Object result) {
-    return !Objects.equals(result, invoked.value())
-        || Set.of("read", "get", "dequeue").contains(invoked.f());
+    return !Objects.equals(result, invocation.value())
+        || Set.of("read", "get", "dequeue").contains(invocation.f());
   }
 
   private static String text(@Nullable Object value) {
@@ -127,6 +132,6 @@ public record OperationSpan(Op invoked, @Nullable Op ended) {
   }
 
   private static String shortened(Object value) {
-    return ChartFrame.shortened(value.toString(), TEXT_MAX);
+    return ChartFrame.shortened(value.toString(), VALUE_CHARS_MAX);
   }
 }

@@ -3,27 +3,30 @@ package minos.report.picture;
 import java.util.stream.Stream;
 import minos.report.html.markup.MarkupWriter;
 
-/** Draws the shapes of charts. Further attributes follow as names and values in turn. */
+/** Draws the shapes of charts. Extra attributes are passed as alternating names and values. */
 public final class Svg {
   private Svg() {}
 
   /** Opens a chart of the usual width. */
-  public static void open(MarkupWriter markup, double height, String description, Object... more) {
+  public static void open(
+      MarkupWriter markup, double height, String description, Object... extraAttributes) {
     String box = "0 0 %d %d".formatted((int) ChartFrame.WIDTH, (int) height);
-    markup.open("svg", with(more, "viewBox", box, "role", "img", "aria-label", description));
+    markup.open(
+        "svg", with(extraAttributes, "viewBox", box, "role", "img", "aria-label", description));
   }
 
   public static void line(
-      MarkupWriter markup, double x1, double y1, double x2, double y2, Object... more) {
-    markup.empty("line", with(more, "x1", x1, "y1", y1, "x2", x2, "y2", y2));
+      MarkupWriter markup, double x1, double y1, double x2, double y2, Object... extraAttributes) {
+    markup.empty("line", with(extraAttributes, "x1", x1, "y1", y1, "x2", x2, "y2", y2));
   }
 
   public static void rect(MarkupWriter markup, double x, double y, double width, double height) {
     markup.empty("rect", "x", x, "y", y, "width", width, "height", height);
   }
 
-  public static void text(MarkupWriter markup, String text, double x, double y, Object... more) {
-    markup.leaf("text", text, with(more, "x", x, "y", y));
+  public static void text(
+      MarkupWriter markup, String text, double x, double y, Object... extraAttributes) {
+    markup.leaf("text", text, with(extraAttributes, "x", x, "y", y));
   }
 
   /** Draws a line across the chart, with its value on the left. */
@@ -32,7 +35,7 @@ public final class Svg {
     text(markup, value, ChartFrame.LEFT - 6, y + 4, "text-anchor", "end");
   }
 
-  private static Object[] with(Object[] more, Object... first) {
-    return Stream.concat(Stream.of(first), Stream.of(more)).toArray();
+  private static Object[] with(Object[] extraAttributes, Object... first) {
+    return Stream.concat(Stream.of(first), Stream.of(extraAttributes)).toArray();
   }
 }

@@ -33,13 +33,13 @@ public record TimeAxis(List<Piece> pieces) {
    * periods between them.
    */
   static TimeAxis around(List<Interval> intervals) {
-    long begin = intervals.stream().mapToLong(Interval::from).min().orElse(0);
-    long end = Math.max(begin + 1, intervals.stream().mapToLong(Interval::to).max().orElse(1));
-    long gapMin = (long) ((end - begin) * CUT_SHARE_MIN);
+    long start = intervals.stream().mapToLong(Interval::from).min().orElse(0);
+    long end = Math.max(start + 1, intervals.stream().mapToLong(Interval::to).max().orElse(1));
+    long gapMin = (long) ((end - start) * CUT_SHARE_MIN);
     List<Interval> shown = merged(intervals, gapMin);
-    long drawn = shown.stream().mapToLong(each -> each.to() - each.from()).sum();
+    long shownNanos = shown.stream().mapToLong(each -> each.to() - each.from()).sum();
     long margin =
-        Math.max(drawn / (6L * shown.size()), Math.max(1, Math.min(gapMin / 4, 5_000_000)));
+        Math.max(shownNanos / (6L * shown.size()), Math.max(1, Math.min(gapMin / 4, 5_000_000)));
     List<Interval> padded =
         shown.stream()
             .map(each -> new Interval(Math.max(0, each.from() - margin), each.to() + margin))
@@ -63,8 +63,10 @@ public record TimeAxis(List<Piece> pieces) {
   }
 
   private static TimeAxis laidOut(List<Interval> shown) {
-    double drawn = Math.max(1, shown.stream().mapToLong(each -> each.to() - each.from()).sum());
-    double perNano = (ChartFrame.RIGHT - ChartFrame.LEFT - CUT_WIDTH * (shown.size() - 1)) / drawn;
+    double shownNanos =
+        Math.max(1, shown.stream().mapToLong(each -> each.to() - each.from()).sum());
+    double perNano =
+        (ChartFrame.RIGHT - ChartFrame.LEFT - CUT_WIDTH * (shown.size() - 1)) / shownNanos;
     List<Piece> pieces = new ArrayList<>();
     double x = ChartFrame.LEFT;
     for (Interval each : shown) {
@@ -92,9 +94,9 @@ public record TimeAxis(List<Piece> pieces) {
   }
 
   /** Whether any part of this period is drawn. */
-  public boolean shows(long begin, long end) {
+  public boolean shows(long start, long end) {
     return pieces.stream()
-        .anyMatch(piece -> !piece.cut() && begin <= piece.to() && end >= piece.from());
+        .anyMatch(piece -> !piece.cut() && start <= piece.to() && end >= piece.from());
   }
 
   /** The position of a time; times outside the axis get the position of its nearest end. */
@@ -133,8 +135,8 @@ public record TimeAxis(List<Piece> pieces) {
     return String.format(Locale.ROOT, "%." + decimals + "f s", time / 1e9);
   }
 
-  private static long step(long span, double wanted) {
-    double rough = Math.max(1, span / Math.max(1, wanted));
+  private static long step(long span, double tickCount) {
+    double rough = Math.max(1, span / Math.max(1, tickCount));
     double power = Math.pow(10, Math.floor(Math.log10(rough)));
     for (int factor : new int[] {1, 2, 5}) {
       if (factor * power >= rough) {

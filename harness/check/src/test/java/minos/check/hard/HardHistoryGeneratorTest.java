@@ -27,7 +27,7 @@ class HardHistoryGeneratorTest {
 
   @Test
   void is_the_same_for_the_same_shape_and_another_for_another_seed() {
-    HistoryShape shape = HistoryShape.of(HistoryShape.Kind.REGISTER, 200, 5).crashing(0.05);
+    HistoryShape shape = HistoryShape.of(HistoryShape.Kind.REGISTER, 200, 5).withCrashRate(0.05);
 
     assertEquals(ops(shape), ops(shape));
     assertTrue(!ops(shape).equals(ops(shape.seed(2))));
@@ -37,7 +37,7 @@ class HardHistoryGeneratorTest {
   void has_as_many_operations_and_unknown_outcomes_as_was_asked_for() {
     Columns history =
         HardHistoryGenerator.of(
-            HistoryShape.of(HistoryShape.Kind.REGISTER, 2000, 5).crashing(0.1).keys(7));
+            HistoryShape.of(HistoryShape.Kind.REGISTER, 2000, 5).withCrashRate(0.1).keys(7));
 
     assertEquals(2000, history.size());
     assertEquals(7, history.keys());
@@ -67,7 +67,7 @@ class HardHistoryGeneratorTest {
   @EnumSource(HistoryShape.Kind.class)
   void is_linearizable_unless_it_lies(HistoryShape.Kind kind) {
     for (int seed = 0; seed < SEEDS; seed++) {
-      HistoryShape honest = HistoryShape.of(kind, 600, 4).crashing(seed % 2 * 0.01).seed(seed);
+      HistoryShape honest = HistoryShape.of(kind, 600, 4).withCrashRate(seed % 2 * 0.01).seed(seed);
 
       assertEquals(Validity.VALID, judged(honest), honest::toString);
       assertEquals(Validity.INVALID, judged(honest.falsified()), honest::toString);
@@ -78,7 +78,7 @@ class HardHistoryGeneratorTest {
   void may_write_few_values_again_and_again() {
     for (int seed = 0; seed < SEEDS; seed++) {
       HistoryShape honest =
-          HistoryShape.of(HistoryShape.Kind.REGISTER, 600, 4).reusing(5).seed(seed);
+          HistoryShape.of(HistoryShape.Kind.REGISTER, 600, 4).withDistinctValues(5).seed(seed);
 
       assertEquals(Validity.VALID, judged(honest), honest::toString);
       assertEquals(Validity.INVALID, judged(honest.falsified()), honest::toString);

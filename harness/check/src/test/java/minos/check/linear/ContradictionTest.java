@@ -67,7 +67,7 @@ class ContradictionTest {
 
   private static History alone(Counterexample found, History history) {
     List<Op> ops = new ArrayList<>();
-    for (Operation operation : MissingWrites.added(found.core(), history.operations())) {
+    for (Operation operation : MissingWrites.addTo(found.core(), history.operations())) {
       ops.add(operation.invocation());
       operation.completion().ifPresent(ops::add);
     }

@@ -32,7 +32,7 @@ class DistinctValueAlgorithmsTest {
     "PRIORITY_QUEUE, 50, 0.01",
   })
   void are_decided_without_a_search(HistoryShape.Kind kind, int clients, double crashed) {
-    HistoryShape valid = HistoryShape.of(kind, 10_000, clients).crashing(crashed);
+    HistoryShape valid = HistoryShape.of(kind, 10_000, clients).withCrashRate(crashed);
 
     assertEquals(Validity.VALID, withoutMemoryToSearch(valid));
     assertEquals(Validity.INVALID, withoutMemoryToSearch(valid.falsified()));

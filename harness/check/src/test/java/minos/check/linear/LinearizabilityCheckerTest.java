@@ -186,7 +186,9 @@ class LinearizabilityCheckerTest {
   @ValueSource(ints = {5, 20, 100})
   void is_not_blown_up_by_few_values_that_many_write_again_and_again(int processes) {
     HistoryShape shape =
-        HistoryShape.of(HistoryShape.Kind.REGISTER, 10_000, processes).reusing(5).crashing(0.01);
+        HistoryShape.of(HistoryShape.Kind.REGISTER, 10_000, processes)
+            .withDistinctValues(5)
+            .withCrashRate(0.01);
 
     Verdict verdict =
         Linearizability.ofRecorded(new CasRegister())
@@ -198,7 +200,7 @@ class LinearizabilityCheckerTest {
   @ParameterizedTest(name = "{0}")
   @EnumSource(names = {"GROWING_TEXT", "TEXT"})
   void needs_no_search_for_a_text_to_which_each_part_is_appended_once(HistoryShape.Kind kind) {
-    HistoryShape shape = HistoryShape.of(kind, 3_000, 50).crashing(0.01);
+    HistoryShape shape = HistoryShape.of(kind, 3_000, 50).withCrashRate(0.01);
 
     Verdict verdict =
         Linearizability.ofRecorded(kind.model()).check(HardHistoryGenerator.of(shape), looks(1));
@@ -215,7 +217,8 @@ class LinearizabilityCheckerTest {
       recorder.invoke(1000 + i, "cas", swap);
     }
     List<Op> ops = new ArrayList<>(recorder.history().ops());
-    HistoryShape shape = HistoryShape.of(HistoryShape.Kind.REGISTER, 3_000, 20).reusing(5);
+    HistoryShape shape =
+        HistoryShape.of(HistoryShape.Kind.REGISTER, 3_000, 20).withDistinctValues(5);
     HardHistoryGenerator.record(
         shape,
         op ->

@@ -77,7 +77,7 @@ class LongStreamTest {
   private static Verdict streamed(ModelUnderTest<?> subject, List<Op> ops) {
     LinearizabilityMonitor monitor =
         LinearizabilityMonitor.ofRecorded(subject.model(), Limits.DEFAULT.memoryBytes());
-    ops.forEach(monitor::take);
+    ops.forEach(monitor::accept);
     return monitor.close();
   }
 

@@ -86,7 +86,7 @@ class MonitorAgainstHistoryTest {
         isRecorded
             ? LinearizabilityMonitor.ofRecorded(subject.model(), Limits.DEFAULT.memoryBytes())
             : LinearizabilityMonitor.ofRun(new Linearizability(subject.model()));
-    ops.forEach(monitor::take);
+    ops.forEach(monitor::accept);
     Verdict online = monitor.close();
 
     String which = subject + " seed " + seed;

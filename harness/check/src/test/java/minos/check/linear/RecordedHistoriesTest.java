@@ -66,7 +66,7 @@ class RecordedHistoriesTest {
     Verdict verdict = Linearizability.ofRecorded(model).check(history, AMPLE);
     LinearizabilityMonitor monitor =
         LinearizabilityMonitor.ofRecorded(model, AMPLE.limits().memoryBytes());
-    history.ops().forEach(monitor::take);
+    history.ops().forEach(monitor::accept);
     assertEquals(verdict.validity(), monitor.close().validity(), () -> "while it happens: " + file);
     for (Verdict part : verdict.parts()) {
       part.counterexample().ifPresent(found -> confirm(found, model, file));

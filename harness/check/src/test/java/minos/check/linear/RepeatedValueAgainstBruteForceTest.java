@@ -74,7 +74,7 @@ class RepeatedValueAgainstBruteForceTest {
 
   private void compare(History history, int seed) {
     RegisterCalls values =
-        new CallsByObject(MODEL, Columns.of(history)).valueCalls(0).orElseThrow();
+        new CallsByObject(MODEL, Columns.of(history)).registerCalls(0).orElseThrow();
     Optional<OrderFinder> finder = RepeatedValueAlgorithm.of(values);
     if (finder.isPresent()) {
       boolean expected = BruteForce.isLinearizable(MODEL, history.operations());
@@ -129,13 +129,14 @@ class RepeatedValueAgainstBruteForceTest {
       boolean isLegal =
           !done.get(call)
               && latestBegin < calls.returned()[call]
-              && (values.found()[call] == RegisterTransitions.ANY || values.found()[call] == value);
+              && (values.expected()[call] == RegisterTransitions.ANY
+                  || values.expected()[call] == value);
       if (!isLegal) {
         return false;
       }
       done.set(call);
       latestBegin = Math.max(latestBegin, calls.invoked()[call]);
-      value = values.left()[call] == RegisterTransitions.ANY ? value : values.left()[call];
+      value = values.written()[call] == RegisterTransitions.ANY ? value : values.written()[call];
     }
     for (int call = 0; call < calls.size(); call++) {
       if (!done.get(call) && !calls.isCrashed(call)) {

@@ -83,8 +83,8 @@ class SearchOptimizationsTest {
   private static int refused(Model<?> model, Columns columns, SearchOptimizations way) {
     CallsByObject.SearchInput judged = new CallsByObject(model, columns).searchInput(0);
     SearchBudget budget = new SearchBudget(Long.MAX_VALUE, AMPLE, Long.MAX_VALUE);
-    return switch (LinearizationSearch.search(judged.calls(), judged.steps(), budget, way)) {
-      case SearchResult.Explained() -> -1;
+    return switch (LinearizationSearch.search(judged.calls(), judged.transitions(), budget, way)) {
+      case SearchResult.Linearizable() -> -1;
       case SearchResult.Refused it -> it.call();
       case SearchResult.Exhausted it -> throw new AssertionError(it);
     };

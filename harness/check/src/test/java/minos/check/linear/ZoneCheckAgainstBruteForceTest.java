@@ -75,7 +75,7 @@ class ZoneCheckAgainstBruteForceTest {
   }
 
   private static RegisterCalls values(Model<?> model, History history) {
-    return new CallsByObject(model, Columns.of(history)).valueCalls(0).orElseThrow();
+    return new CallsByObject(model, Columns.of(history)).registerCalls(0).orElseThrow();
   }
 
   private void compare(History history, String which) {
@@ -88,13 +88,13 @@ class ZoneCheckAgainstBruteForceTest {
     Optional<BitSet> contradiction = zones.contradiction();
 
     assertEquals(expected, contradiction.isEmpty(), () -> which + "\n" + text(history));
-    SearchResult finding = LinearizationSearch.search(judged.calls(), judged.steps(), budget);
-    assertEquals(expected, finding instanceof SearchResult.Explained, which);
+    SearchResult finding = LinearizationSearch.search(judged.calls(), judged.transitions(), budget);
+    assertEquals(expected, finding instanceof SearchResult.Linearizable, which);
     valid += expected ? 1 : 0;
     if (contradiction.isPresent()) {
       invalid++;
       ZoneRefutation.Refuted refuted =
-          ZoneRefutation.refuted(judged, zones, contradiction.get(), budget);
+          ZoneRefutation.findEarliest(judged, zones, contradiction.get(), budget);
       confirm(judged.calls(), refuted, which + "\n" + text(history));
       agree(
           judged.calls(),
@@ -118,7 +118,9 @@ class ZoneCheckAgainstBruteForceTest {
     if (IntStream.range(0, calls.size()).noneMatch(calls::isCrashed)) {
       compared++;
       assertEquals(
-          new TreeSet<>(searched.possible()), new TreeSet<>(refuted.refused().possible()), which);
+          new TreeSet<>(searched.possibleStates()),
+          new TreeSet<>(refuted.refused().possibleStates()),
+          which);
     }
   }
 

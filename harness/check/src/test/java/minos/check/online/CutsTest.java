@@ -257,6 +257,6 @@ class CutsTest {
       int process, Op.Type type, String f, @Nullable Object value, @Nullable String key) {
     Op op = new Op(ops.size(), now, process, type, f, key, value, Map.of());
     ops.add(op);
-    var unused = monitor.take(op);
+    var unused = monitor.accept(op);
   }
 }

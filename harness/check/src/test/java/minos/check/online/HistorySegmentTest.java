@@ -51,7 +51,7 @@ class HistorySegmentTest {
 
     assertEquals(
         13,
-        ((SegmentResult.Refused<?>) outcome)
+        ((SegmentResult.Violated<?>) outcome)
             .violation()
             .refused()
             .completion()

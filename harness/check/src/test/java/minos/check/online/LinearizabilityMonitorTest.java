@@ -38,7 +38,8 @@ class LinearizabilityMonitorTest {
   @ParameterizedTest
   @CsvSource({"REGISTER, 0", "COUNTER, 0", "LIST, 0", "GROWING_SET, 0", "GROWING_SET, 20"})
   void lets_go_of_what_was_judged(HistoryShape.Kind kind, int values) {
-    HistoryShape shape = HistoryShape.of(kind, 20_000, 5).keys(10).crashing(0.01).reusing(values);
+    HistoryShape shape =
+        HistoryShape.of(kind, 20_000, 5).keys(10).withCrashRate(0.01).withDistinctValues(values);
     List<Long> waiting = new ArrayList<>();
     LinearizabilityMonitor ofShape =
         LinearizabilityMonitor.ofRun(new Linearizability(shape.kind().model()));
@@ -46,24 +47,24 @@ class LinearizabilityMonitorTest {
     HardHistoryGenerator.record(
         shape,
         op -> {
-          assertEquals(Optional.empty(), ofShape.take(op));
-          waiting.add(ofShape.progress().events() - ofShape.progress().judged());
+          assertEquals(Optional.empty(), ofShape.accept(op));
+          waiting.add(ofShape.progress().events() - ofShape.progress().checkedEvents());
         });
 
     assertEquals(Validity.VALID, ofShape.close().validity());
     assertTrue(waiting.stream().allMatch(events -> events < 4_096), () -> "waiting: " + waiting);
-    assertEquals(ofShape.progress().events(), ofShape.progress().judged());
+    assertEquals(ofShape.progress().events(), ofShape.progress().checkedEvents());
   }
 
   /** Concurrent appends have far too many orders for a search. */
   @ParameterizedTest(name = "{0}, a wrong result: {1}")
   @CsvSource({"GROWING_TEXT, false", "TEXT, false", "GROWING_TEXT, true", "TEXT, true"})
   void decides_texts_that_grow_by_appends_at_the_end(HistoryShape.Kind kind, boolean isWrong) {
-    HistoryShape shape = HistoryShape.of(kind, 1_000, 10).crashing(0.01);
+    HistoryShape shape = HistoryShape.of(kind, 1_000, 10).withCrashRate(0.01);
     LinearizabilityMonitor ofShape =
         LinearizabilityMonitor.ofRun(new Linearizability(shape.kind().model()));
 
-    HardHistoryGenerator.record(isWrong ? shape.falsified() : shape, ofShape::take);
+    HardHistoryGenerator.record(isWrong ? shape.falsified() : shape, ofShape::accept);
 
     assertEquals(!isWrong, ofShape.close().validity() == Validity.VALID);
   }
@@ -76,11 +77,11 @@ class LinearizabilityMonitorTest {
     for (int reads = 0; reads < 2_000; reads++) {
       for (Op.Type type : new Op.Type[] {Op.Type.INVOKE, Op.Type.OK}) {
         Object found = type == Op.Type.OK ? List.of(7L) : null;
-        var unused = sets.take(new Op(index++, now, 0, type, "read", 1L, found, Map.of()));
+        var unused = sets.accept(new Op(index++, now, 0, type, "read", 1L, found, Map.of()));
       }
     }
 
-    assertTrue(sets.progress().judged() > 3_000, sets.progress()::toString);
+    assertTrue(sets.progress().checkedEvents() > 3_000, sets.progress()::toString);
   }
 
   @Test
@@ -95,7 +96,7 @@ class LinearizabilityMonitorTest {
         shape,
         op -> {
           taken[0] += seen.isEmpty() ? 1 : 0;
-          ofShape.take(op).ifPresent(seen::add);
+          ofShape.accept(op).ifPresent(seen::add);
         });
 
     assertEquals(1, seen.size());
@@ -155,7 +156,7 @@ class LinearizabilityMonitorTest {
     assertEquals(5L, found.refused().completion().orElseThrow().value());
     assertTrue(
         found.sentence().startsWith("No order explains this result: process "), found::sentence);
-    assertEquals("0.500 s", found.seen());
+    assertEquals("0.500 s", found.detectionTime());
   }
 
   @Test
@@ -202,11 +203,11 @@ class LinearizabilityMonitorTest {
     Op.Type[] both = {Op.Type.INVOKE, Op.Type.OK};
     for (Op.Type type : both) {
       var unused =
-          sets.take(new Op(index++, now, 0, type, "add", key, content.getLast(), Map.of()));
+          sets.accept(new Op(index++, now, 0, type, "add", key, content.getLast(), Map.of()));
     }
     for (Op.Type type : both) {
       Object found = type == Op.Type.OK ? content : null;
-      var unused = sets.take(new Op(index++, now, 0, type, "read", key, found, Map.of()));
+      var unused = sets.accept(new Op(index++, now, 0, type, "read", key, found, Map.of()));
     }
   }
 
@@ -214,7 +215,7 @@ class LinearizabilityMonitorTest {
   void that_saw_nothing_is_unknown_unless_others_recorded_it() {
     write(0, 1);
     LinearizabilityMonitor recorded = LinearizabilityMonitor.ofRecorded(new Register(), 1 << 20);
-    recorded.take(op(0, Op.Type.INVOKE, "write", 1L));
+    recorded.accept(op(0, Op.Type.INVOKE, "write", 1L));
 
     assertEquals(Validity.UNKNOWN, monitor.close().validity());
     assertEquals(Validity.VALID, recorded.close().validity());
@@ -254,12 +255,12 @@ class LinearizabilityMonitorTest {
   private void pass() {
     now += SECOND / 4;
     var unused =
-        monitor.take(new Op(index++, now, 100, Op.Type.INVOKE, "read", "other", null, Map.of()));
-    unused = monitor.take(new Op(index++, now, 100, Op.Type.OK, "read", "other", null, Map.of()));
+        monitor.accept(new Op(index++, now, 100, Op.Type.INVOKE, "read", "other", null, Map.of()));
+    unused = monitor.accept(new Op(index++, now, 100, Op.Type.OK, "read", "other", null, Map.of()));
   }
 
   private void take(int process, Op.Type type, String f, @Nullable Object value) {
-    var unused = monitor.take(op(process, type, f, value));
+    var unused = monitor.accept(op(process, type, f, value));
   }
 
   private Op op(int process, Op.Type type, String f, @Nullable Object value) {

@@ -69,8 +69,8 @@ class RecheckingObjectMonitorTest {
       List<Op> ops = history(kind, random);
       ObjectMonitor gathered = following(kind.model(), 1 + random.nextInt(12));
 
-      ops.forEach(gathered::take);
-      letGo += gathered.judged();
+      ops.forEach(gathered::accept);
+      letGo += gathered.checkedEvents();
       gathered.close();
 
       Verdict whole = Linearizability.ofRecorded(kind.model()).check(new History(ops), AMPLE);
@@ -104,8 +104,8 @@ class RecheckingObjectMonitorTest {
     List<Op> ops = new ArrayList<>();
     HardHistoryGenerator.record(
         HistoryShape.of(kind, 10 + random.nextInt(90), 2 + random.nextInt(8))
-            .crashing(random.nextInt(3) * 0.06)
-            .reusing(kind == HistoryShape.Kind.GROWING_SET ? random.nextInt(2) * 6 : 0)
+            .withCrashRate(random.nextInt(3) * 0.06)
+            .withDistinctValues(kind == HistoryShape.Kind.GROWING_SET ? random.nextInt(2) * 6 : 0)
             .seed(random.nextLong()),
         ops::add);
     List<Integer> told =
@@ -202,11 +202,11 @@ class RecheckingObjectMonitorTest {
       invoke(ops, 0, "read", null);
       ok(ops, 0, "read", wrong);
 
-      ops.forEach(list::take);
+      ops.forEach(list::accept);
 
       Operation refused = list.violation().orElseThrow().refused();
       assertEquals(Optional.of(ops.getLast()), refused.completion());
-      assertTrue(list.judged() >= 10, () -> list.judged() + " were let go");
+      assertTrue(list.checkedEvents() >= 10, () -> list.checkedEvents() + " were let go");
     }
   }
 
@@ -219,8 +219,8 @@ class RecheckingObjectMonitorTest {
     invoke(ops, 0, "read", null);
     ok(ops, 0, "read", List.of(1L));
     invoke(ops, 5, "add", 1L);
-    ops.forEach(set::take);
-    set.look();
+    ops.forEach(set::accept);
+    set.checkPending();
     int before = ops.size();
     ops.add(op(before, 5, Op.Type.INFO, "add", 1L));
     invoke(ops, 0, "add", 2L);
@@ -228,10 +228,10 @@ class RecheckingObjectMonitorTest {
     invoke(ops, 0, "read", null);
     ok(ops, 0, "read", List.of(2L, 1L));
 
-    ops.subList(before, ops.size()).forEach(set::take);
-    set.look();
+    ops.subList(before, ops.size()).forEach(set::accept);
+    set.checkPending();
 
-    assertEquals(ops.size(), set.judged());
+    assertEquals(ops.size(), set.checkedEvents());
   }
 
   @Test
@@ -245,7 +245,7 @@ class RecheckingObjectMonitorTest {
       ok(ops, 0, "read", found);
     }
 
-    ops.forEach(set::take);
+    ops.forEach(set::accept);
     set.close();
 
     assertEquals(5, index(set.violation().orElseThrow().refused()));
@@ -262,9 +262,9 @@ class RecheckingObjectMonitorTest {
       ok(ops, 0, "read", found);
     }
 
-    ops.subList(0, 4).forEach(list::take);
-    list.look();
-    ops.subList(4, ops.size()).forEach(list::take);
+    ops.subList(0, 4).forEach(list::accept);
+    list.checkPending();
+    ops.subList(4, ops.size()).forEach(list::accept);
 
     assertEquals(5, index(list.violation().orElseThrow().refused()));
   }
@@ -272,7 +272,7 @@ class RecheckingObjectMonitorTest {
   /** Checks after each event. */
   private static void assertRefused(Optional<Long> expected, List<Op> ops) {
     RecheckingObjectMonitor gathered = gathered(new FifoQueue(), 1);
-    ops.forEach(gathered::take);
+    ops.forEach(gathered::accept);
     assertEquals(expected, gathered.violation().map(found -> index(found.refused())), text(ops));
   }
 
@@ -299,22 +299,22 @@ class RecheckingObjectMonitorTest {
     RecheckingObjectMonitor gathered = gathered(new CasRegister(), 100);
     List<Op> ops = writes(1, 2, 1);
 
-    ops.forEach(gathered::take);
-    gathered.look();
+    ops.forEach(gathered::accept);
+    gathered.checkPending();
 
-    assertEquals(Optional.of(ops), gathered.givenBack());
+    assertEquals(Optional.of(ops), gathered.eventsToHandOver());
   }
 
   @Test
   void is_not_judged_any_more_where_values_come_again_after_some_were_let_go() {
     RecheckingObjectMonitor gathered = gathered(new CasRegister(), 1);
 
-    writes(1, 2, 3, 4, 5, 5).forEach(gathered::take);
+    writes(1, 2, 3, 4, 5, 5).forEach(gathered::accept);
     gathered.close();
 
-    assertTrue(gathered.judged() > 0);
-    assertTrue(gathered.unjudged().orElseThrow().contains("a value was written again"));
-    assertEquals(Optional.empty(), gathered.givenBack());
+    assertTrue(gathered.checkedEvents() > 0);
+    assertTrue(gathered.uncheckedReason().orElseThrow().contains("a value was written again"));
+    assertEquals(Optional.empty(), gathered.eventsToHandOver());
   }
 
   @Test
@@ -322,10 +322,10 @@ class RecheckingObjectMonitorTest {
     RecheckingObjectMonitor gathered = gathered(new CasRegister(), 100);
 
     for (int i = 0; i < 6_000; i++) {
-      gathered.take(op(i, i, Op.Type.INVOKE, i));
+      gathered.accept(op(i, i, Op.Type.INVOKE, i));
     }
 
-    assertTrue(gathered.unjudged().orElseThrow().contains("would have to keep more than "));
+    assertTrue(gathered.uncheckedReason().orElseThrow().contains("would have to keep more than "));
   }
 
   private static List<Op> writes(int... values) {

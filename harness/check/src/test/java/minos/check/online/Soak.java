@@ -21,8 +21,8 @@ final class Soak {
                 Integer.parseInt(arguments[1]),
                 Integer.parseInt(arguments[2]))
             .keys(Integer.parseInt(arguments[3]))
-            .crashing(Double.parseDouble(arguments[4]) / 100)
-            .reusing(Integer.parseInt(arguments[5]));
+            .withCrashRate(Double.parseDouble(arguments[4]) / 100)
+            .withDistinctValues(Integer.parseInt(arguments[5]));
     LinearizabilityMonitor monitor =
         LinearizabilityMonitor.ofRun(new Linearizability(shape.kind().model()));
     long[] waiting = {0};
@@ -30,9 +30,9 @@ final class Soak {
     HardHistoryGenerator.record(
         shape,
         op -> {
-          var unused = monitor.take(op);
+          var unused = monitor.accept(op);
           LinearizabilityMonitor.Progress now = monitor.progress();
-          waiting[0] = Math.max(waiting[0], now.events() - now.judged());
+          waiting[0] = Math.max(waiting[0], now.events() - now.checkedEvents());
         });
     Verdict verdict = monitor.close();
     long millis = (System.nanoTime() - begin) / 1_000_000;

@@ -23,7 +23,7 @@ class CrashedCallsTest {
   private final List<Op> ops = new ArrayList<>();
   private final CallsByObject.SearchInput judged = readTwiceOfTwoCrashedWrites();
   private final Calls calls = judged.calls();
-  private final CrashedCalls crashed = new CrashedCalls(calls, judged.steps(), true, false);
+  private final CrashedCalls crashed = new CrashedCalls(calls, judged.transitions(), true, false);
 
   /** Two writes of 7 and one of 8 crash; then 7 is read, and much later 8. */
   private CallsByObject.SearchInput readTwiceOfTwoCrashedWrites() {
@@ -56,14 +56,14 @@ class CrashedCallsTest {
     invokeAll();
     long[] configuration = new long[1];
 
-    int first = crashed.unused(kind(0), configuration, 0);
+    int first = crashed.nextUnusedBit(kind(0), configuration, 0);
     configuration[0] |= 1L << first;
-    int second = crashed.unused(kind(0), configuration, 0);
+    int second = crashed.nextUnusedBit(kind(0), configuration, 0);
 
     assertEquals(0, crashed.call(first));
     assertEquals(1, crashed.call(second));
     configuration[0] |= 1L << second;
-    assertEquals(-1, crashed.unused(kind(0), configuration, 0));
+    assertEquals(-1, crashed.nextUnusedBit(kind(0), configuration, 0));
   }
 
   @Test
@@ -76,8 +76,8 @@ class CrashedCallsTest {
 
     assertEquals(1, crashed.active());
     assertEquals(kind(2), crashed.active(0));
-    assertEquals(-1, crashed.unused(kind(0), configuration, 0));
-    assertEquals(2, crashed.call(crashed.unused(kind(2), configuration, 0)));
+    assertEquals(-1, crashed.nextUnusedBit(kind(0), configuration, 0));
+    assertEquals(2, crashed.call(crashed.nextUnusedBit(kind(2), configuration, 0)));
   }
 
   @Test
@@ -86,18 +86,18 @@ class CrashedCallsTest {
     crashed.advance(calls.returned()[4]);
     long[] configuration = new long[1];
 
-    crashed.retreat(calls.returned()[3]);
+    crashed.rewind(calls.returned()[3]);
     crashed.markRetired(configuration, 0);
 
     assertEquals(2, crashed.active());
-    assertEquals(0, crashed.call(crashed.unused(kind(0), configuration, 0)));
+    assertEquals(0, crashed.call(crashed.nextUnusedBit(kind(0), configuration, 0)));
   }
 
   @Test
   void are_not_there_again_when_they_had_not_begun_by_then() {
     crashed.advance(calls.returned()[4]);
 
-    crashed.retreat(calls.returned()[3]);
+    crashed.rewind(calls.returned()[3]);
 
     assertEquals(0, crashed.active());
   }
@@ -111,6 +111,6 @@ class CrashedCallsTest {
     crashed.undoCrashedCall(0, kind(0));
 
     assertEquals(1, crashed.active());
-    assertEquals(-1, crashed.unused(kind(0), new long[1], 0));
+    assertEquals(-1, crashed.nextUnusedBit(kind(0), new long[1], 0));
   }
 }

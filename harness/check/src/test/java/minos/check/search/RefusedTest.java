@@ -50,13 +50,13 @@ class RefusedTest {
       SearchResult found =
           LinearizationSearch.search(
               judged.calls(),
-              judged.steps(),
+              judged.transitions(),
               new SearchBudget(Long.MAX_VALUE, AMPLE, Long.MAX_VALUE),
               way);
 
       SearchResult.Refused refused = (SearchResult.Refused) found;
       assertEquals(3, refused.call(), way::toString);
-      assertEquals(Set.of("5", "6"), Set.copyOf(refused.possible()), way::toString);
+      assertEquals(Set.of("5", "6"), Set.copyOf(refused.possibleStates()), way::toString);
     }
   }
 

@@ -29,8 +29,8 @@ class SearchConfigurationSetTest {
     int worse = set.add(new long[] {3, 0b1, 0b11});
     int better = set.add(new long[] {3, 0b1, 0b10});
 
-    assertFalse(set.has(worse));
-    assertTrue(set.has(better));
+    assertFalse(set.isLive(worse));
+    assertTrue(set.isLive(better));
   }
 
   @Test
@@ -48,8 +48,8 @@ class SearchConfigurationSetTest {
     int worse = set.add(new long[] {3, 0b001, 0b1});
     int better = set.add(new long[] {3, 0b101, 0b1});
 
-    assertFalse(set.has(worse));
-    assertTrue(set.has(better));
+    assertFalse(set.isLive(worse));
+    assertTrue(set.isLive(better));
     assertEquals(-1, set.add(new long[] {3, 0b001, 0b1}));
   }
 

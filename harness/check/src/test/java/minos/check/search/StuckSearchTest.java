@@ -18,7 +18,7 @@ import minos.check.calls.RegisterTransitions;
 import minos.check.hard.HardHistoryGenerator;
 import minos.check.hard.HistoryShape;
 import minos.check.search.ChoiceOrder.Style;
-import minos.check.search.GoalDirectedSearch.Patience;
+import minos.check.search.GoalDirectedSearch.StallLimits;
 import minos.history.Columns;
 import minos.history.History;
 import minos.history.Op;
@@ -47,14 +47,14 @@ class StuckSearchTest {
         Optional<SearchResult> found =
             GoalDirectedSearch.search(
                 input.calls(),
-                input.steps(),
+                input.transitions(),
                 ample(),
                 style,
                 SearchOptimizations.ALL,
-                new Patience(seed % 3, 1 + seed % 7));
+                new StallLimits(seed % 3, 1 + seed % 7));
         if (found.isPresent()) {
           assertEquals(kind(expected), kind(found.get()), "seed " + seed);
-          explained += found.get() instanceof SearchResult.Explained ? 1 : 0;
+          explained += found.get() instanceof SearchResult.Linearizable ? 1 : 0;
         }
         if (found.isPresent()
             && found.get() instanceof SearchResult.Refused(int call, var states)) {
@@ -76,8 +76,8 @@ class StuckSearchTest {
     for (int seed = 0; seed < HISTORIES; seed++) {
       HistoryShape shape =
           HistoryShape.of(HistoryShape.Kind.REGISTER, 200, 12)
-              .reusing(VALUES)
-              .crashing(0.01)
+              .withDistinctValues(VALUES)
+              .withCrashRate(0.01)
               .seed(seed);
       CallsByObject.SearchInput input =
           new CallsByObject(new CasRegister(), HardHistoryGenerator.of(shape)).searchInput(0);
@@ -85,11 +85,11 @@ class StuckSearchTest {
       Optional<SearchResult> found =
           GoalDirectedSearch.search(
               input.calls(),
-              input.steps(),
+              input.transitions(),
               ample(),
               Style.IN_TIME,
               SearchOptimizations.ALL,
-              new Patience(seed % 8, 2 + seed % 7));
+              new StallLimits(seed % 8, 2 + seed % 7));
 
       assertFalse(found.orElse(null) instanceof SearchResult.Refused, "seed " + seed);
       explained += found.isPresent() ? 1 : 0;
@@ -104,7 +104,7 @@ class StuckSearchTest {
     for (int seed = 0; seed < HISTORIES; seed++) {
       CallsByObject.SearchInput input = input(seed);
       Calls calls = input.calls();
-      RegisterTransitions steps = (RegisterTransitions) input.steps();
+      RegisterTransitions steps = (RegisterTransitions) input.transitions();
       SearchResult expected = exhaustive(input);
       for (int from = 0; from < calls.events().length; from += 1 + seed % 5) {
         for (int last = from; last < calls.events().length; last += 1 + seed % 3) {
@@ -131,7 +131,8 @@ class StuckSearchTest {
   /** Whether no state is missing, except those that calls of unknown outcome may have left. */
   private static boolean areAllPossible(List<String> states, Calls calls, SearchResult expected) {
     return IntStream.range(0, calls.size()).anyMatch(calls::isCrashed)
-        || Set.copyOf(states).equals(Set.copyOf(((SearchResult.Refused) expected).possible()));
+        || Set.copyOf(states)
+            .equals(Set.copyOf(((SearchResult.Refused) expected).possibleStates()));
   }
 
   private static Class<?> kind(SearchResult result) {
@@ -144,7 +145,7 @@ class StuckSearchTest {
 
   private static SearchResult exhaustive(CallsByObject.SearchInput input) {
     return LinearizationSearch.search(
-        input.calls(), input.steps(), ample(), SearchOptimizations.NONE);
+        input.calls(), input.transitions(), ample(), SearchOptimizations.NONE);
   }
 
   /** A short history with few values; in half of them, one read has a random result. */
@@ -152,8 +153,8 @@ class StuckSearchTest {
     SplittableRandom random = new SplittableRandom(seed);
     HistoryShape shape =
         HistoryShape.of(HistoryShape.Kind.REGISTER, 6 + random.nextInt(14), 2 + random.nextInt(5))
-            .reusing(VALUES)
-            .crashing(0.1)
+            .withDistinctValues(VALUES)
+            .withCrashRate(0.1)
             .seed(seed);
     List<Op> ops = new ArrayList<>();
     HardHistoryGenerator.record(shape, ops::add);

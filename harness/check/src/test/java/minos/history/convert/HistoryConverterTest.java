@@ -189,6 +189,6 @@ class HistoryConverterTest {
         new ByteArrayInputStream(text.getBytes(StandardCharsets.UTF_8)),
         "h",
         false,
-        FieldNames.USUAL);
+        FieldNames.DEFAULT);
   }
 }

@@ -168,7 +168,7 @@ class HistoryForToolsTest {
             new ByteArrayInputStream(text.getBytes(StandardCharsets.UTF_8)),
             "h",
             false,
-            FieldNames.USUAL)
+            FieldNames.DEFAULT)
         .columns();
   }
 }

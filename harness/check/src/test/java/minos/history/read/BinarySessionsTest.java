@@ -152,6 +152,6 @@ class BinarySessionsTest {
   }
 
   private static LoadedHistory read(byte[] bytes) throws IOException, MalformedHistoryException {
-    return HistoryReader.load(new ByteArrayInputStream(bytes), "h", false, FieldNames.USUAL);
+    return HistoryReader.load(new ByteArrayInputStream(bytes), "h", false, FieldNames.DEFAULT);
   }
 }

@@ -117,7 +117,7 @@ class ColumnsTest {
 
   private static Op parsed(String line) throws IOException {
     byte[] bytes = line.getBytes(StandardCharsets.UTF_8);
-    return new JsonOpParser(new EventFieldsParser(FieldNames.USUAL, new EventNumbering()))
+    return new JsonOpParser(new EventFieldsParser(FieldNames.DEFAULT, new EventNumbering()))
         .parse(bytes, 0, bytes.length);
   }
 
@@ -146,7 +146,7 @@ class ColumnsTest {
   }
 
   private static Columns load(String text) throws IOException, MalformedHistoryException {
-    return HistoryReader.load(in(text), "h", false, FieldNames.USUAL).columns();
+    return HistoryReader.load(in(text), "h", false, FieldNames.DEFAULT).columns();
   }
 
   private static ByteArrayInputStream in(String text) {

@@ -40,7 +40,7 @@ class HistoryLimitsTest {
     MalformedHistoryException refused =
         assertThrows(
             MalformedHistoryException.class,
-            () -> HistoryReader.load(in, "h", false, FieldNames.USUAL));
+            () -> HistoryReader.load(in, "h", false, FieldNames.DEFAULT));
 
     assertTrue(String.valueOf(refused.getMessage()).contains(message), refused.getMessage());
   }
@@ -63,7 +63,7 @@ class HistoryLimitsTest {
     MalformedHistoryException refused =
         assertThrows(
             MalformedHistoryException.class,
-            () -> HistoryReader.load(in, "h", false, FieldNames.USUAL));
+            () -> HistoryReader.load(in, "h", false, FieldNames.DEFAULT));
 
     assertTrue(
         String.valueOf(refused.getMessage())

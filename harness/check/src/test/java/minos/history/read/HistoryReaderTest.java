@@ -63,7 +63,8 @@ class HistoryReaderTest {
       for (int before = 8_100; before < 8_200; before++) {
         byte[] bytes = ("\uFEFF" + " ".repeat(before) + text).getBytes(wide);
         Columns columns =
-            HistoryReader.load(new ByteArrayInputStream(bytes), "wide.edn", false, FieldNames.USUAL)
+            HistoryReader.load(
+                    new ByteArrayInputStream(bytes), "wide.edn", false, FieldNames.DEFAULT)
                 .columns();
         assertEquals("\uD83D\uDE00é", columns.operation(0).invocation().value());
       }
@@ -112,7 +113,7 @@ class HistoryReaderTest {
                         new ByteArrayInputStream(new byte[] {'{', '"'}), endless),
                     "soak.jsonl",
                     false,
-                    FieldNames.USUAL));
+                    FieldNames.DEFAULT));
 
     assertTrue(
         String.valueOf(refused.getMessage()).startsWith("soak.jsonl: too long for a heap of "),
@@ -129,7 +130,7 @@ class HistoryReaderTest {
     assertEquals(
         WRITE,
         HistoryReader.load(
-                new ByteArrayInputStream(packed.toByteArray()), "h", false, FieldNames.USUAL)
+                new ByteArrayInputStream(packed.toByteArray()), "h", false, FieldNames.DEFAULT)
             .columns()
             .history()
             .ops());
@@ -208,7 +209,7 @@ class HistoryReaderTest {
             """
                 .formatted(json, json.replace(",", ", "), json))) {
       InputStream in = new ByteArrayInputStream(text.getBytes(StandardCharsets.UTF_8));
-      Columns columns = HistoryReader.load(in, "txns", false, FieldNames.USUAL).columns();
+      Columns columns = HistoryReader.load(in, "txns", false, FieldNames.DEFAULT).columns();
 
       assertEquals(columns.argument(0), columns.result(0), text);
       assertEquals(columns.argument(0), columns.argument(columns.size() - 1), text);
@@ -358,7 +359,8 @@ class HistoryReaderTest {
         assertThrows(
             MalformedHistoryException.class,
             () ->
-                HistoryReader.load(new ByteArrayInputStream(bytes), "h", false, FieldNames.USUAL));
+                HistoryReader.load(
+                    new ByteArrayInputStream(bytes), "h", false, FieldNames.DEFAULT));
 
     assertEquals("h:1:5: not UTF-8, expected text", refused.getMessage());
   }
@@ -368,7 +370,7 @@ class HistoryReaderTest {
             new ByteArrayInputStream(text.getBytes(StandardCharsets.UTF_8)),
             "h",
             false,
-            FieldNames.USUAL)
+            FieldNames.DEFAULT)
         .columns()
         .history()
         .ops();

@@ -91,7 +91,7 @@ class JsonLinesTest {
 
     assertEquals(
         List.of(op),
-        HistoryReader.load(new ByteArrayInputStream(written), "h", false, FieldNames.USUAL)
+        HistoryReader.load(new ByteArrayInputStream(written), "h", false, FieldNames.DEFAULT)
             .columns()
             .history()
             .ops());
@@ -107,7 +107,7 @@ class JsonLinesTest {
             new Op(3, 7, Op.NEMESIS, Op.Type.INFO, "kill", null, Map.of("a", true), Map.of()),
             new Op(9, 8, 1, Op.Type.FAIL, "read", null, Arrays.asList(1L, null, 1.5), Map.of()));
 
-    HistoryReader.Reading reading = read(text(ops));
+    HistoryReader.ReadResult reading = read(text(ops));
 
     assertEquals(new History(ops), reading.history());
     assertEquals(List.of(), reading.warnings());
@@ -127,7 +127,7 @@ class JsonLinesTest {
 
   @Test
   void may_be_empty() throws Exception {
-    assertEquals(new HistoryReader.Reading(new History(List.of()), List.of()), read(""));
+    assertEquals(new HistoryReader.ReadResult(new History(List.of()), List.of()), read(""));
   }
 
   @Test
@@ -157,7 +157,7 @@ class JsonLinesTest {
   @Test
   void loses_a_last_line_that_was_cut_short_and_says_so() throws Exception {
     for (int cut = 1; cut < OK.length() - 1; cut++) {
-      HistoryReader.Reading reading = read(INVOKE + OK.substring(0, cut));
+      HistoryReader.ReadResult reading = read(INVOKE + OK.substring(0, cut));
 
       assertEquals(1, reading.history().ops().size());
       assertEquals(
@@ -174,7 +174,7 @@ class JsonLinesTest {
 
   @Test
   void keeps_a_last_line_that_lacks_only_its_newline() throws Exception {
-    HistoryReader.Reading reading = read(INVOKE + OK.strip());
+    HistoryReader.ReadResult reading = read(INVOKE + OK.strip());
 
     assertEquals(2, reading.history().ops().size());
     assertEquals(List.of(), reading.warnings());
@@ -320,9 +320,9 @@ class JsonLinesTest {
     return out.toString(StandardCharsets.UTF_8);
   }
 
-  private static HistoryReader.Reading read(String text)
+  private static HistoryReader.ReadResult read(String text)
       throws IOException, MalformedHistoryException {
-    return HistoryReader.readOwn(
+    return HistoryReader.readMinosHistory(
         new ByteArrayInputStream(text.getBytes(StandardCharsets.UTF_8)), "h.jsonl");
   }
 

@@ -97,6 +97,6 @@ class LenientTest {
 
   private static LoadedHistory load(String text) throws Exception {
     byte[] bytes = text.replace(';', '\n').getBytes(StandardCharsets.UTF_8);
-    return HistoryReader.load(new ByteArrayInputStream(bytes), "h", true, FieldNames.USUAL);
+    return HistoryReader.load(new ByteArrayInputStream(bytes), "h", true, FieldNames.DEFAULT);
   }
 }

@@ -288,6 +288,6 @@ class RecorderFormatsTest {
         new ByteArrayInputStream(text.replace('|', '\n').getBytes(StandardCharsets.UTF_8)),
         "h",
         false,
-        FieldNames.USUAL);
+        FieldNames.DEFAULT);
   }
 }

@@ -15,10 +15,10 @@ import org.jspecify.annotations.Nullable;
  * JVM, which is killed if it does not answer in time and started again for the next object.
  */
 public final class Knossos implements AutoCloseable {
-  /** The name of its verdicts. */
+  /** The checker name in the verdicts of Knossos. */
   static final String NAME = "knossos";
 
-  private static final long START_MILLIS = 60_000;
+  private static final long START_TIMEOUT_MILLIS = 60_000;
 
   /** Time that Knossos gets beyond its own limit before it is killed. */
   private static final long GRACE_MILLIS = 5_000;
@@ -26,11 +26,13 @@ public final class Knossos implements AutoCloseable {
   private final String classPath;
   private final long heapBytes;
   private final long graceMillis;
-  private @Nullable KnossosProcess running;
+  private @Nullable KnossosProcess runningProcess;
 
   /**
+   * Creates a checker without starting its JVM.
+   *
    * @param classPath where Knossos and Clojure are, as for {@code java -cp}
-   * @param heapBytes of its JVM
+   * @param heapBytes maximum heap size of that JVM
    */
   public Knossos(String classPath, long heapBytes) {
     this(classPath, heapBytes, GRACE_MILLIS);
@@ -48,21 +50,22 @@ public final class Knossos implements AutoCloseable {
    * @throws KnossosMissingException if Knossos is not on the class path
    */
   public synchronized void start() throws KnossosMissingException {
-    running();
+    ensureStarted();
   }
 
   /**
-   * Checks each object separately, like {@code minos.check.linear}. Several threads take turns.
+   * Checks each object separately, like {@code minos.check.linear}. Concurrent calls run one at a
+   * time.
    *
    * @throws KnossosMissingException if Knossos is not on the class path
    */
-  public synchronized Verdict check(Columns columns, KnossosModel subject, Budget budget)
+  public synchronized Verdict check(Columns columns, KnossosModel model, Budget budget)
       throws KnossosMissingException {
     start();
     if (columns.keys() == 0 && !columns.isEmpty()) {
       return Verdict.valid(NAME);
     }
-    long begun = budget.nanoClock().getAsLong();
+    long startNanos = budget.nanoClock().getAsLong();
     Columns.ByKey byKey = columns.byKey();
     List<Verdict> parts = new ArrayList<>();
     for (int object = 0; object < columns.keys(); object++) {
@@ -70,27 +73,27 @@ public final class Knossos implements AutoCloseable {
           Arrays.copyOfRange(byKey.events(), byKey.starts()[object], byKey.starts()[object + 1]);
       Object key = columns.keyAt(object);
       String name = key == null ? NAME : NAME + " key " + key;
-      long spent = (budget.nanoClock().getAsLong() - begun) / 1_000_000;
-      long left = budget.time().toMillis() - spent;
-      parts.add(judge(name, columns, events, subject, left));
+      long spentMillis = (budget.nanoClock().getAsLong() - startNanos) / 1_000_000;
+      long remainingMillis = budget.time().toMillis() - spentMillis;
+      parts.add(checkObject(name, columns, events, model, remainingMillis));
     }
     return Verdict.of(NAME, parts);
   }
 
-  private Verdict judge(
-      String name, Columns columns, int[] events, KnossosModel subject, long millis)
+  private Verdict checkObject(
+      String name, Columns columns, int[] events, KnossosModel model, long millis)
       throws KnossosMissingException {
     if (millis <= 0) {
       return Verdict.unknown(name, "Knossos had no time left; raise --check-budget.");
     }
     try {
-      Optional<String> request = KnossosRequest.of(columns, events, subject, millis);
+      Optional<String> request = KnossosRequest.of(columns, events, model, millis);
       if (request.isEmpty()) {
         return Verdict.valid(name);
       }
-      KnossosProcess process = running();
+      KnossosProcess process = ensureStarted();
       process.send(request.get());
-      return verdict(name, process.answer(millis + graceMillis));
+      return parseVerdict(name, process.awaitAnswer(millis + graceMillis));
     } catch (UnsupportedByKnossosException e) {
       return Verdict.unknown(name, String.valueOf(e.getMessage()));
     } catch (IOException e) {
@@ -99,7 +102,7 @@ public final class Knossos implements AutoCloseable {
     }
   }
 
-  private static Verdict verdict(String name, String answer) {
+  private static Verdict parseVerdict(String name, String answer) {
     String word = answer.split(" ", 2)[0];
     String rest = answer.substring(Math.min(answer.length(), word.length() + 1));
     return switch (word) {
@@ -110,15 +113,15 @@ public final class Knossos implements AutoCloseable {
     };
   }
 
-  private KnossosProcess running() throws KnossosMissingException {
-    KnossosProcess now = running;
-    if (now != null) {
-      return now;
+  private KnossosProcess ensureStarted() throws KnossosMissingException {
+    KnossosProcess existing = runningProcess;
+    if (existing != null) {
+      return existing;
     }
     try {
       KnossosProcess started = new KnossosProcess(classPath, heapBytes);
-      running = started;
-      String greeting = started.answer(START_MILLIS);
+      runningProcess = started;
+      String greeting = started.awaitAnswer(START_TIMEOUT_MILLIS);
       if (greeting.equals("ready")) {
         return started;
       }
@@ -136,9 +139,9 @@ public final class Knossos implements AutoCloseable {
   /** Stops the JVM; it is started again when needed. */
   @Override
   public synchronized void close() {
-    if (running != null) {
-      running.close();
-      running = null;
+    if (runningProcess != null) {
+      runningProcess.close();
+      runningProcess = null;
     }
   }
 }

@@ -17,17 +17,17 @@ import minos.local.Folders;
 import minos.local.LocalProgram;
 
 /**
- * Installs Knossos, which Minos does not include, and the libraries that it needs into a folder of
- * the user, with Maven.
+ * Uses Maven to install Knossos and its dependencies into a user's folder, since Minos does not
+ * include them.
  *
- * @param folder that the libraries are in, and nothing else
+ * @param folder holds these libraries and nothing else
  */
 public record KnossosInstaller(Path folder) {
   /** Where Knossos is published. */
   public static final String CLOJARS = "https://repo.clojars.org";
 
-  private static final long LIMIT_MINUTES = 5;
-  private static final int CONNECT_MILLIS = 5_000;
+  private static final long FETCH_TIMEOUT_MINUTES = 5;
+  private static final int CONNECT_TIMEOUT_MILLIS = 5_000;
 
   /** Creates an installer for a folder in the user's cache. */
   public static KnossosInstaller inCache(Map<String, String> environment) {
@@ -42,11 +42,11 @@ public record KnossosInstaller(Path folder) {
   }
 
   /**
-   * Fetches Knossos, and replaces what the folder had.
+   * Fetches Knossos, and replaces the contents of the folder.
    *
    * @param repository {@link #CLOJARS} or a mirror of it
-   * @param properties of Maven, beyond the usual ones
-   * @throws KnossosMissingException with one line that says why
+   * @param properties additional Maven properties
+   * @throws KnossosMissingException with the reason in one line
    */
   public void fetch(String repository, String... properties) throws KnossosMissingException {
     try {
@@ -68,12 +68,12 @@ public record KnossosInstaller(Path folder) {
   private static void runMaven(Path work, String repository, List<String> properties)
       throws KnossosMissingException, IOException {
     Path pom = work.resolve("pom.xml");
-    try (InputStream text =
+    try (InputStream pomResource =
         Objects.requireNonNull(KnossosInstaller.class.getResourceAsStream("pom.xml"))) {
-      Files.copy(text, pom);
+      Files.copy(pomResource, pom);
     }
     Path log = work.resolve("log");
-    List<String> words =
+    List<String> command =
         new ArrayList<>(
             List.of(
                 "mvn",
@@ -84,16 +84,18 @@ public record KnossosInstaller(Path folder) {
                 "dependency:copy-dependencies",
                 "-DoutputDirectory=" + work.resolve("jars"),
                 "-Dknossos.repository=" + repository,
-                "-Dmaven.wagon.http.connectionTimeout=" + CONNECT_MILLIS,
-                "-Daether.connector.connectTimeout=" + CONNECT_MILLIS));
-    properties.forEach(property -> words.add("-D" + property));
-    CommandResult maven = LocalProgram.of(words).runInto(Duration.ofMinutes(LIMIT_MINUTES), log);
-    if (maven.lacksProgram()) {
+                "-Dmaven.wagon.http.connectionTimeout=" + CONNECT_TIMEOUT_MILLIS,
+                "-Daether.connector.connectTimeout=" + CONNECT_TIMEOUT_MILLIS));
+    properties.forEach(property -> command.add("-D" + property));
+    CommandResult maven =
+        LocalProgram.of(command).runWithLog(Duration.ofMinutes(FETCH_TIMEOUT_MINUTES), log);
+    if (maven.isProgramMissing()) {
       throw new KnossosMissingException("Knossos is fetched with Maven, which is not installed");
     }
     if (maven.exit() == CommandResult.TIMED_OUT) {
       throw new KnossosMissingException(
-          "Knossos was not fetched from %s within %d minutes".formatted(repository, LIMIT_MINUTES));
+          "Knossos was not fetched from %s within %d minutes"
+              .formatted(repository, FETCH_TIMEOUT_MINUTES));
     }
     if (!maven.succeeded()) {
       throw new KnossosMissingException(
@@ -104,12 +106,12 @@ public record KnossosInstaller(Path folder) {
   }
 
   private static Optional<String> firstError(Path log) throws IOException {
-    String mark = "[ERROR] ";
+    String prefix = "[ERROR] ";
     try (Stream<String> lines = Files.lines(log)) {
       return lines
-          .filter(line -> line.startsWith(mark))
+          .filter(line -> line.startsWith(prefix))
           .findFirst()
-          .map(line -> line.substring(mark.length()));
+          .map(line -> line.substring(prefix.length()));
     }
   }
 }

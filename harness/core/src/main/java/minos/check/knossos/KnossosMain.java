@@ -24,8 +24,8 @@ import org.jspecify.annotations.Nullable;
  * first line is {@code ready} or {@code missing WHY}.
  */
 final class KnossosMain {
-  private static final String MODEL = "knossos.model";
-  private static final String SEARCH = "knossos.competition";
+  private static final String MODEL_NAMESPACE = "knossos.model";
+  private static final String SEARCH_NAMESPACE = "knossos.competition";
 
   /**
    * The maximum number of model states that Knossos enumerates; to enumerate more takes longer than
@@ -41,29 +41,33 @@ final class KnossosMain {
     System.setOut(System.err);
     try {
       require("clojure.edn");
-      require(MODEL);
-      require(SEARCH);
+      require(MODEL_NAMESPACE);
+      require(SEARCH_NAMESPACE);
     } catch (Exception | LinkageError e) { // Clojure throws checked exceptions, too
-      say(answers, "missing " + rootCause(e));
+      sendLine(answers, "missing " + rootCause(e));
       return;
     }
-    hurry();
+    disableSlowAnalysis();
     BlockingQueue<String> requests = new LinkedBlockingQueue<>();
     Thread.ofPlatform().daemon().start(() -> receive(requests));
-    say(answers, "ready");
+    sendLine(answers, "ready");
     while (true) {
-      say(answers, answer(requests.take()));
+      sendLine(answers, answer(requests.take()));
     }
   }
 
-  /** Clojure reports a missing library as a syntax error in its user; only the cause names it. */
+  /**
+   * Clojure reports a missing library as a syntax error in the code that requires it; only the root
+   * cause names the library.
+   */
   private static Throwable rootCause(Throwable error) {
     Throwable cause = error.getCause();
     return cause == null ? error : rootCause(cause);
   }
 
   /**
-   * Stores the requests, and ends this JVM when standard input ends, since Minos has ended, too.
+   * Queues the requests, and halts this JVM at the end of standard input, which means that Minos
+   * has exited.
    */
   private static void receive(BlockingQueue<String> requests) {
     try {
@@ -76,10 +80,10 @@ final class KnossosMain {
   }
 
   /**
-   * Leaves out what can take longer than the search itself: after an invalid history, Knossos looks
-   * for all paths that explain why.
+   * Disables work that can take longer than the search itself: for an invalid history, Knossos
+   * looks for all paths that explain the violation.
    */
-  private static void hurry() {
+  private static void disableSlowAnalysis() {
     Object noPaths = Clojure.var("clojure.core", "constantly").invoke(Clojure.read("#{}"));
     ((Var) Clojure.var("knossos.analysis", "final-paths-for-config")).bindRoot(noPaths);
     ((Var) Clojure.var("knossos.model.memo", "max-state-space")).bindRoot(STATES_MAX);
@@ -89,7 +93,7 @@ final class KnossosMain {
     Clojure.var("clojure.core", "require").invoke(Clojure.read(namespace));
   }
 
-  private static void say(PrintStream answers, String answer) {
+  private static void sendLine(PrintStream answers, String answer) {
     answers.println(answer.replace('\n', ' '));
     answers.flush();
   }
@@ -100,11 +104,11 @@ final class KnossosMain {
           (Map<?, ?>)
               Objects.requireNonNull(Clojure.var("clojure.edn", "read-string").invoke(line));
       Object model =
-          get(request, "minos") instanceof List<?> ours
-              ? ownModel(ours)
-              : model((List<?>) Objects.requireNonNull(get(request, "model")));
+          get(request, "minos") instanceof List<?> minosSpec
+              ? minosModel(minosSpec)
+              : knossosModel((List<?>) Objects.requireNonNull(get(request, "model")));
       Object options = Clojure.read("{:time-limit " + get(request, "time-limit") + "}");
-      IFn analysis = Clojure.var(SEARCH, "analysis");
+      IFn analysis = Clojure.var(SEARCH_NAMESPACE, "analysis");
       Map<?, ?> result =
           (Map<?, ?>)
               Objects.requireNonNull(analysis.invoke(model, get(request, "history"), options));
@@ -113,23 +117,25 @@ final class KnossosMain {
         return "valid";
       }
       return Boolean.FALSE.equals(valid)
-          ? "invalid " + print(get(result, "op"))
-          : "unknown " + print(get(result, "cause"));
+          ? "invalid " + toEdn(get(result, "op"))
+          : "unknown " + toEdn(get(result, "cause"));
     } catch (Exception | StackOverflowError | AssertionError e) {
       return "unknown it failed: " + e;
     }
   }
 
-  private static Object model(List<?> said) {
-    IFn make = Clojure.var(MODEL, String.valueOf(said.getFirst()));
-    return said.size() == 1 ? make.invoke() : make.invoke(said.get(1));
+  private static Object knossosModel(List<?> modelSpec) {
+    IFn constructor = Clojure.var(MODEL_NAMESPACE, String.valueOf(modelSpec.getFirst()));
+    return modelSpec.size() == 1 ? constructor.invoke() : constructor.invoke(modelSpec.get(1));
   }
 
-  /** A model of Minos, by its name, its initial value, and its interpretation of nil. */
-  private static Object ownModel(List<?> said) {
-    NilReads nilReads = NilReads.valueOf(String.valueOf(said.get(2)));
+  /** Creates a Minos model from its name, its initial value, and its interpretation of nil. */
+  private static Object minosModel(List<?> modelSpec) {
+    NilReads nilReads = NilReads.valueOf(String.valueOf(modelSpec.get(2)));
     return Models.named(
-            String.valueOf(said.getFirst()), KnossosModelAdapter.plain(said.get(1)), nilReads)
+            String.valueOf(modelSpec.getFirst()),
+            KnossosModelAdapter.toJava(modelSpec.get(1)),
+            nilReads)
         .map(KnossosModelAdapter::of)
         .orElseThrow();
   }
@@ -138,7 +144,7 @@ final class KnossosMain {
     return map.get(Clojure.read(":" + key));
   }
 
-  private static String print(@Nullable Object value) {
+  private static String toEdn(@Nullable Object value) {
     return String.valueOf(Clojure.var("clojure.core", "pr-str").invoke(value));
   }
 }

@@ -17,13 +17,13 @@ import minos.model.Model;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Lets Knossos use models of Minos, for objects that Knossos itself does not support. Its interface
+ * Lets Knossos use Minos models, for objects that Knossos itself does not support. The interface
  * {@code knossos.model.Model} exists only in the JVM that runs Knossos.
  *
  * <p>The value of an operation is {@code [argument result]}, or {@code [argument]} if its outcome
  * is unknown.
  *
- * @param state of the object; Knossos compares models, and so their states
+ * @param state the object's state; Knossos compares states by comparing models
  */
 record KnossosModelAdapter<S>(Model<S> model, S state) implements InvocationHandler {
 
@@ -33,8 +33,9 @@ record KnossosModelAdapter<S>(Model<S> model, S state) implements InvocationHand
   }
 
   private Object proxy() {
-    Class<?> theirs = RT.classForName("knossos.model.Model");
-    return Proxy.newProxyInstance(theirs.getClassLoader(), new Class<?>[] {theirs}, this);
+    Class<?> knossosInterface = RT.classForName("knossos.model.Model");
+    return Proxy.newProxyInstance(
+        knossosInterface.getClassLoader(), new Class<?>[] {knossosInterface}, this);
   }
 
   @Override
@@ -59,9 +60,9 @@ record KnossosModelAdapter<S>(Model<S> model, S state) implements InvocationHand
     Call call =
         new Call(
             ((clojure.lang.Named) f).getName(),
-            plain(value.getFirst()),
+            toJava(value.getFirst()),
             known,
-            known ? plain(value.getLast()) : null);
+            known ? toJava(value.getLast()) : null);
     Optional<S> next = model.step(state, call);
     return next.isPresent()
         ? new KnossosModelAdapter<>(model, next.get()).proxy()
@@ -69,17 +70,17 @@ record KnossosModelAdapter<S>(Model<S> model, S state) implements InvocationHand
   }
 
   /** Converts a value of Clojure to a Java value that the models of Minos understand. */
-  static @Nullable Object plain(@Nullable Object value) {
+  static @Nullable Object toJava(@Nullable Object value) {
     return switch (value) {
       case BigInt number -> number.toBigInteger();
       case List<?> list -> {
         List<@Nullable Object> copy = new ArrayList<>();
-        list.forEach(element -> copy.add(plain(element)));
+        list.forEach(element -> copy.add(toJava(element)));
         yield copy;
       }
       case Map<?, ?> map -> {
         Map<String, @Nullable Object> copy = new TreeMap<>();
-        map.forEach((key, element) -> copy.put(String.valueOf(key), plain(element)));
+        map.forEach((key, element) -> copy.put(String.valueOf(key), toJava(element)));
         yield copy;
       }
       case null, default -> value;

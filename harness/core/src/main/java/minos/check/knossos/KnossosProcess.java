@@ -20,40 +20,42 @@ import minos.model.Models;
 
 /** Runs Knossos in a JVM of its own, and exchanges one line per request and answer. */
 final class KnossosProcess implements AutoCloseable {
-  private static final String ENDED = "";
+  private static final String END_OF_OUTPUT = "";
   private static final String OUT_OF_MEMORY = "Knossos ran out of memory; raise --knossos-heap.";
-  private static final long GOODBYE_SECONDS = 5;
+  private static final long EXIT_WAIT_SECONDS = 5;
 
   private final Process process;
-  private final Path errors;
+  private final Path stderrFile;
   private final BlockingQueue<String> answers = new LinkedBlockingQueue<>();
 
   /**
+   * Starts the JVM.
+   *
    * @param classPath where Knossos and Clojure are
-   * @param heapBytes of the JVM
+   * @param heapBytes maximum heap size
    */
   KnossosProcess(String classPath, long heapBytes) throws IOException {
-    errors = Files.createTempFile("minos-knossos-", ".log");
+    stderrFile = Files.createTempFile("minos-knossos-", ".log");
     LocalProgram program =
         LocalProgram.java()
-            .and(
+            .withArguments(
                 "-Xmx" + (heapBytes >> 10) + "k",
                 "-XX:+ExitOnOutOfMemoryError",
                 "-cp",
                 ClassPaths.of(KnossosMain.class, Models.class) + File.pathSeparator + classPath,
                 KnossosMain.class.getName());
-    File log = errors.toFile();
+    File log = stderrFile.toFile();
     process = ProcessGroups.start(program, it -> it.redirectError(log));
-    Thread.ofVirtual().start(this::listen);
+    Thread.ofVirtual().start(this::readAnswers);
   }
 
-  private void listen() {
+  private void readAnswers() {
     try (BufferedReader lines = process.inputReader(StandardCharsets.UTF_8)) {
       lines.lines().forEach(answers::add);
     } catch (IOException | UncheckedIOException e) {
-      // Killed, which is an end like any other.
+      // The process was killed; treat that like any other exit.
     } finally {
-      answers.add(ENDED);
+      answers.add(END_OF_OUTPUT);
     }
   }
 
@@ -64,16 +66,18 @@ final class KnossosProcess implements AutoCloseable {
   }
 
   /**
-   * @throws IOException if there is no answer in time; says why
+   * Waits for the next answer.
+   *
+   * @throws IOException with the reason, if no answer arrives in time
    */
-  String answer(long millis) throws IOException {
+  String awaitAnswer(long millis) throws IOException {
     try {
       String answer = answers.poll(Math.max(0, millis), TimeUnit.MILLISECONDS);
       if (answer == null) {
         throw new IOException("Knossos did not answer within " + millis / 1000.0 + " s.");
       }
-      if (answer.equals(ENDED)) {
-        throw new IOException(whyEnded());
+      if (answer.equals(END_OF_OUTPUT)) {
+        throw new IOException(exitReason());
       }
       if (answer.contains("OutOfMemoryError")) {
         throw new IOException(OUT_OF_MEMORY);
@@ -85,17 +89,17 @@ final class KnossosProcess implements AutoCloseable {
     }
   }
 
-  private String whyEnded() throws InterruptedException {
-    boolean ended = process.waitFor(GOODBYE_SECONDS, TimeUnit.SECONDS);
-    String words = errorLine().map(line -> ": " + line).orElse("");
-    return words.contains("OutOfMemoryError")
+  private String exitReason() throws InterruptedException {
+    boolean ended = process.waitFor(EXIT_WAIT_SECONDS, TimeUnit.SECONDS);
+    String errorDetail = errorLine().map(line -> ": " + line).orElse("");
+    return errorDetail.contains("OutOfMemoryError")
         ? OUT_OF_MEMORY
-        : "Knossos ended%s%s.".formatted(ended ? " with " + process.exitValue() : "", words);
+        : "Knossos ended%s%s.".formatted(ended ? " with " + process.exitValue() : "", errorDetail);
   }
 
   private Optional<String> errorLine() {
     try {
-      List<String> lines = Files.readAllLines(errors);
+      List<String> lines = Files.readAllLines(stderrFile);
       return lines.stream()
           .filter(line -> line.contains("Error") || line.contains("Exception"))
           .findFirst();
@@ -108,6 +112,6 @@ final class KnossosProcess implements AutoCloseable {
   public void close() {
     process.destroyForcibly();
     process.onExit().join();
-    errors.toFile().delete();
+    stderrFile.toFile().delete();
   }
 }

@@ -19,68 +19,72 @@ import org.jspecify.annotations.Nullable;
  * Translates the operations on one object into a request to Knossos, as EDN. Failed operations and
  * reads of unknown outcome are left out, since they cannot change the verdict.
  *
- * <p>Knossos lets a read of nil match any value. Where a read must have found nil, a special value
- * stands for it.
+ * <p>Knossos lets a read of nil match any value. If a read of nil means that the value was really
+ * nil, a sentinel replaces nil.
  */
 final class KnossosRequest {
-  private static final String FOUND_NIL = ":minos/nil";
-  private static final String NOBODY_KNOWS = "nil";
+  private static final String NIL_SENTINEL = ":minos/nil";
+  private static final String UNKNOWN_VALUE = "nil";
 
   private final Columns columns;
-  private final KnossosModel subject;
+  private final KnossosModel modelSpec;
   private final TreeSet<String> registers = new TreeSet<>();
   private final StringBuilder history = new StringBuilder();
 
   /** Whether Knossos uses the model of Minos, since it has none of its own. */
-  private final boolean withOwnModel;
+  private final boolean usesMinosModel;
 
-  private KnossosRequest(Columns columns, KnossosModel subject, boolean withOwnModel) {
+  private KnossosRequest(Columns columns, KnossosModel modelSpec, boolean usesMinosModel) {
     this.columns = columns;
-    this.subject = subject;
-    this.withOwnModel = withOwnModel;
+    this.modelSpec = modelSpec;
+    this.usesMinosModel = usesMinosModel;
   }
 
   /**
-   * @param events of the object, in real time
-   * @param timeLimitMillis for its search
-   * @return a request for {@link KnossosMain}, one line; empty if there is nothing to check
+   * Builds the request for one object.
+   *
+   * @param events the object's events, in real-time order
+   * @param timeLimitMillis time limit for the search
+   * @return a one-line request for {@link KnossosMain}; empty if there is nothing to check
    * @throws UnsupportedByKnossosException if Knossos has no such model or operation
    */
   static Optional<String> of(
-      Columns columns, int[] events, KnossosModel subject, long timeLimitMillis)
+      Columns columns, int[] events, KnossosModel modelSpec, long timeLimitMillis)
       throws UnsupportedByKnossosException {
     try {
-      return new KnossosRequest(columns, subject, false).translation(events, timeLimitMillis);
+      return new KnossosRequest(columns, modelSpec, false).translate(events, timeLimitMillis);
     } catch (UnsupportedByKnossosException e) {
-      if (Models.named(subject.model()).isEmpty()) {
+      if (Models.named(modelSpec.model()).isEmpty()) {
         throw e;
       }
-      return new KnossosRequest(columns, subject, true).translation(events, timeLimitMillis);
+      return new KnossosRequest(columns, modelSpec, true).translate(events, timeLimitMillis);
     }
   }
 
-  private Optional<String> translation(int[] events, long timeLimitMillis)
+  private Optional<String> translate(int[] events, long timeLimitMillis)
       throws UnsupportedByKnossosException {
     for (int event : events) {
       add(event);
     }
-    String model = withOwnModel ? ownModel() : ":model " + model();
+    String model = usesMinosModel ? minosModel() : ":model " + model();
     return history.isEmpty()
         ? Optional.empty()
         : Optional.of(
             "{%s, :time-limit %d, :history [%s]}".formatted(model, timeLimitMillis, history));
   }
 
-  private String ownModel() {
+  private String minosModel() {
     return ":minos [%s %s %s]"
         .formatted(
-            EdnText.value(subject.model()), EdnText.value(subject.initial()), subject.nilReads());
+            EdnText.value(modelSpec.model()),
+            EdnText.value(modelSpec.initial()),
+            modelSpec.nilReads());
   }
 
   private String model() throws UnsupportedByKnossosException {
-    return switch (subject.model()) {
-      case "register" -> "[register " + value(subject.initial()) + "]";
-      case "cas-register", "key-value" -> "[cas-register " + value(subject.initial()) + "]";
+    return switch (modelSpec.model()) {
+      case "register" -> "[register " + value(modelSpec.initial()) + "]";
+      case "cas-register", "key-value" -> "[cas-register " + value(modelSpec.initial()) + "]";
       case "mutex" -> "[mutex]";
       case "fifo-queue" -> "[fifo-queue]";
       case "grow-only-set" -> "[set]";
@@ -88,12 +92,14 @@ final class KnossosRequest {
         List<String> initial = new ArrayList<>();
         registers.forEach(name ->
             initial.add(
-                EdnText.value(name) + " " + value(MultiRegister.atFirst(subject.initial(), name))));
+                EdnText.value(name)
+                    + " "
+                    + value(MultiRegister.atFirst(modelSpec.initial(), name))));
         yield "[multi-register {" + String.join(", ", initial) + "}]";
       }
       default ->
           throw new UnsupportedByKnossosException(
-              "Knossos has no model like " + subject.model() + ".");
+              "Knossos has no model like " + modelSpec.model() + ".");
     };
   }
 
@@ -103,13 +109,13 @@ final class KnossosRequest {
     if (columns.isFailed(number) || (isRead(operation) && !operation.isOk())) {
       return;
     }
-    boolean begins = (event & 1) == 0;
-    String type = begins ? "invoke" : operation.isOk() ? "ok" : "info";
-    KnossosOperation said = said(operation, type.equals("ok"));
+    boolean isInvocation = (event & 1) == 0;
+    String type = isInvocation ? "invoke" : operation.isOk() ? "ok" : "info";
+    KnossosOperation translated = translateOperation(operation, type.equals("ok"));
     history.append(history.isEmpty() ? "" : " ");
     history.append(
         "{:process %d, :type :%s, :f :%s, :value %s}"
-            .formatted(operation.process(), type, said.f(), said.value()));
+            .formatted(operation.process(), type, translated.f(), translated.value()));
   }
 
   /** An operation for Knossos. */
@@ -120,34 +126,34 @@ final class KnossosRequest {
   }
 
   /**
-   * @param ended whether the result is known
+   * @param hasResult whether the result is known
    */
-  private KnossosOperation said(Operation operation, boolean ended)
+  private KnossosOperation translateOperation(Operation operation, boolean hasResult)
       throws UnsupportedByKnossosException {
     Object argument = operation.invocation().value();
-    Call call = ended ? Call.of(operation) : new Call(operation.f(), argument, false, null);
-    if (withOwnModel) {
+    Call call = hasResult ? Call.of(operation) : new Call(operation.f(), argument, false, null);
+    if (usesMinosModel) {
       List<@Nullable Object> known =
-          ended ? Arrays.asList(argument, call.result()) : Collections.singletonList(argument);
+          hasResult ? Arrays.asList(argument, call.result()) : Collections.singletonList(argument);
       return new KnossosOperation(operation.f(), EdnText.value(known));
     }
-    return switch (subject.model()) {
-      case "register", "cas-register", "key-value" -> ofValue(call);
-      case "mutex" -> new KnossosOperation(operation.f(), NOBODY_KNOWS);
-      case "grow-only-set" -> ofSet(call);
-      case "fifo-queue" -> ofQueue(call, operation.isOk());
+    return switch (modelSpec.model()) {
+      case "register", "cas-register", "key-value" -> registerOperation(call);
+      case "mutex" -> new KnossosOperation(operation.f(), UNKNOWN_VALUE);
+      case "grow-only-set" -> setOperation(call);
+      case "fifo-queue" -> queueOperation(call, operation.isOk());
       case "multi-register" ->
-          new KnossosOperation("txn", transaction(ended ? call.result() : argument, ended));
+          new KnossosOperation("txn", transaction(hasResult ? call.result() : argument, hasResult));
       default ->
           throw new UnsupportedByKnossosException(
-              "Knossos has no model like " + subject.model() + ".");
+              "Knossos has no model like " + modelSpec.model() + ".");
     };
   }
 
-  private KnossosOperation ofValue(Call call) throws UnsupportedByKnossosException {
+  private KnossosOperation registerOperation(Call call) throws UnsupportedByKnossosException {
     return switch (call.f()) {
       case "read", "get" ->
-          new KnossosOperation("read", call.known() ? value(call.result()) : NOBODY_KNOWS);
+          new KnossosOperation("read", call.known() ? value(call.result()) : UNKNOWN_VALUE);
       case "write", "put" -> new KnossosOperation("write", value(call.argument()));
       case "delete" -> new KnossosOperation("write", value(null));
       case "cas" -> {
@@ -164,7 +170,7 @@ final class KnossosRequest {
     };
   }
 
-  private static KnossosOperation ofSet(Call call) throws UnsupportedByKnossosException {
+  private static KnossosOperation setOperation(Call call) throws UnsupportedByKnossosException {
     if (call.f().equals("add")) {
       return new KnossosOperation("add", EdnText.value(call.argument()));
     }
@@ -173,7 +179,7 @@ final class KnossosRequest {
           "Knossos' set supports only add, and read of the whole set.");
     }
     return new KnossosOperation(
-        "read", call.result() instanceof List<?> list ? set(list) : NOBODY_KNOWS);
+        "read", call.result() instanceof List<?> list ? set(list) : UNKNOWN_VALUE);
   }
 
   private static String set(List<?> elements) {
@@ -181,7 +187,7 @@ final class KnossosRequest {
     return "#{" + list.substring(1, list.length() - 1) + "}";
   }
 
-  private static KnossosOperation ofQueue(Call call, boolean isOk)
+  private static KnossosOperation queueOperation(Call call, boolean isOk)
       throws UnsupportedByKnossosException {
     if (call.f().equals("enqueue")) {
       return new KnossosOperation("enqueue", EdnText.value(call.argument()));
@@ -200,7 +206,7 @@ final class KnossosRequest {
     return new KnossosOperation("dequeue", EdnText.value(call.result()));
   }
 
-  private String transaction(@Nullable Object value, boolean ended)
+  private String transaction(@Nullable Object value, boolean hasResult)
       throws UnsupportedByKnossosException {
     List<String> steps = new ArrayList<>();
     for (Object step : value instanceof List<?> list ? list : List.of(String.valueOf(value))) {
@@ -211,15 +217,15 @@ final class KnossosRequest {
       String name = String.valueOf(parts.get(1));
       registers.add(name);
       boolean reads = "read".equals(parts.getFirst()) || "r".equals(parts.getFirst());
-      String found = reads && !ended ? NOBODY_KNOWS : value(parts.get(2));
-      steps.add("[%s %s %s]".formatted(reads ? ":read" : ":write", EdnText.value(name), found));
+      String ednValue = reads && !hasResult ? UNKNOWN_VALUE : value(parts.get(2));
+      steps.add("[%s %s %s]".formatted(reads ? ":read" : ":write", EdnText.value(name), ednValue));
     }
     return "[" + String.join(" ", steps) + "]";
   }
 
   private String value(@Nullable Object value) {
-    return value == null && subject.nilReads() == NilReads.ABSENT
-        ? FOUND_NIL
+    return value == null && modelSpec.nilReads() == NilReads.ABSENT
+        ? NIL_SENTINEL
         : EdnText.value(value);
   }
 }

@@ -18,18 +18,18 @@ public record SecondOpinion(Verdict minos, Verdict knossos) {
     /** At least one verdict is unknown. */
     UNDECIDED("Knossos could not confirm it");
 
-    private final String words;
+    private final String description;
 
-    Comparison(String words) {
-      this.words = words;
+    Comparison(String description) {
+      this.description = description;
     }
 
-    /** For reports. */
-    public String words() {
-      return words;
+    /** The description for reports. */
+    public String description() {
+      return description;
     }
 
-    /** For JSON. */
+    /** The name in JSON. */
     public String label() {
       return name().toLowerCase(Locale.ROOT);
     }
@@ -39,12 +39,12 @@ public record SecondOpinion(Verdict minos, Verdict knossos) {
    * Finds the two verdicts in a verdict that {@link #combined} returned, or in one that contains
    * such a verdict.
    */
-  public static Optional<SecondOpinion> in(Verdict whole) {
+  public static Optional<SecondOpinion> findIn(Verdict whole) {
     List<Verdict> parts = whole.parts();
     if (parts.size() == 2 && parts.getLast().checker().equals(Knossos.NAME)) {
       return Optional.of(new SecondOpinion(parts.getFirst(), parts.getLast()));
     }
-    return parts.stream().map(SecondOpinion::in).flatMap(Optional::stream).findFirst();
+    return parts.stream().map(SecondOpinion::findIn).flatMap(Optional::stream).findFirst();
   }
 
   public Comparison comparison() {
@@ -55,9 +55,9 @@ public record SecondOpinion(Verdict minos, Verdict knossos) {
   }
 
   /**
-   * One verdict for both: valid only if both are. If they contradict each other, the verdict is
-   * invalid if Minos found the contradiction, since its proof is in the report, and otherwise
-   * unknown. If one of them is unknown, a contradiction that the other one found counts.
+   * Combines the two verdicts; the result is valid only if both are. If they disagree, it is
+   * invalid if Minos found the violation, since the proof is in the report, and otherwise unknown.
+   * If one verdict is unknown, a violation that the other checker found still counts.
    */
   public Verdict combined() {
     List<Verdict> both = List.of(minos, knossos);
@@ -73,7 +73,7 @@ public record SecondOpinion(Verdict minos, Verdict knossos) {
     };
   }
 
-  /** What each of them finds, in one sentence. */
+  /** Describes both verdicts in one sentence. */
   public String disagreement() {
     return "Minos and Knossos disagree, so one of them is wrong: Minos finds the history %s, Knossos %s."
         .formatted(opinion(minos), opinion(knossos));

@@ -19,10 +19,10 @@ public record SecondOpinionChecker(Linearizability minos, Knossos knossos) imple
    * Returns the given checker, combined with Knossos if Knossos is available and the checker tests
    * linearizability.
    */
-  public static Checker of(Checker own, Optional<Knossos> knossos) {
-    return own instanceof Linearizability linear && knossos.isPresent()
+  public static Checker of(Checker checker, Optional<Knossos> knossos) {
+    return checker instanceof Linearizability linear && knossos.isPresent()
         ? new SecondOpinionChecker(linear, knossos.get())
-        : own;
+        : checker;
   }
 
   @Override
@@ -32,12 +32,13 @@ public record SecondOpinionChecker(Linearizability minos, Knossos knossos) imple
 
   @Override
   public Verdict check(Columns history, Budget budget) {
-    Verdict first = ComposedChecker.guarded(name(), () -> minos.check(history, budget));
-    Verdict second = ComposedChecker.guarded(Knossos.NAME, () -> byKnossos(history, budget));
+    Verdict first = ComposedChecker.verdictOrUnknown(name(), () -> minos.check(history, budget));
+    Verdict second =
+        ComposedChecker.verdictOrUnknown(Knossos.NAME, () -> checkWithKnossos(history, budget));
     return new SecondOpinion(first, second).combined();
   }
 
-  private Verdict byKnossos(Columns history, Budget budget) {
+  private Verdict checkWithKnossos(Columns history, Budget budget) {
     Model<?> model = minos.model();
     if (!isBuiltIn(model)) {
       return Verdict.unknown(
@@ -60,8 +61,8 @@ public record SecondOpinionChecker(Linearizability minos, Knossos knossos) imple
   /** Whether another JVM can create the model from its name alone. */
   private static boolean isBuiltIn(Model<?> model) {
     return Models.named(model.name())
-        .filter(usual -> usual.getClass().equals(model.getClass()))
-        .filter(usual -> usual.initial().equals(model.initial()))
+        .filter(builtIn -> builtIn.getClass().equals(model.getClass()))
+        .filter(builtIn -> builtIn.initial().equals(model.initial()))
         .isPresent();
   }
 }

@@ -6,7 +6,7 @@ import minos.cluster.StoreProfile;
 
 /** What a run can decide for the clients of a system, and what it can learn of its servers. */
 public interface ClientRouting {
-  /** What the description of the store tells runs and checks. */
+  /** The parts of the store description that runs and checks read. */
   default StoreProfile profile() {
     return StoreProfile.NONE;
   }

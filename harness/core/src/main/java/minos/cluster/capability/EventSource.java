@@ -3,11 +3,11 @@ package minos.cluster.capability;
 import java.util.function.Consumer;
 import minos.cluster.StoreEvent;
 
-/** Tells a run what the servers of a store do, so that faults can follow it. */
+/** Reports server events to a run, so that they can trigger faults. */
 public interface EventSource {
   /** Reports events from now on. The listener is called on any thread, and must be quick. */
   default void watch(Consumer<StoreEvent> listener) {}
 
-  /** Says that a new leader should be noticed within milliseconds, for the next moment. */
+  /** Requests that, for a short while, a new leader be detected within milliseconds. */
   default void expectElection() {}
 }

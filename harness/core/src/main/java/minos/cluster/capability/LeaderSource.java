@@ -3,14 +3,13 @@ package minos.cluster.capability;
 import java.time.Duration;
 import java.util.List;
 
-/** Tells which nodes lead. */
+/** Reports which nodes are leaders. */
 public interface LeaderSource {
   /** The default of {@link #takeover}, for systems that elect a leader in less than a second. */
   Duration USUAL_TAKEOVER = Duration.ofSeconds(3);
 
   /**
-   * Whether the nodes report who leads only if they are asked; the run then records {@link
-   * #primaries}.
+   * Whether the nodes report the leader only when queried; the run then records {@link #primaries}.
    */
   default boolean answersWhoLeads() {
     return false;
@@ -29,8 +28,8 @@ public interface LeaderSource {
   List<String> primaries();
 
   /**
-   * The same within a role; {@link #primaries()} are those of the {@linkplain
-   * minos.cluster.Roles#main main} one.
+   * The nodes that claim to be leader within a role; {@link #primaries()} covers the {@linkplain
+   * minos.cluster.Roles#main main} role.
    */
   default List<String> primaries(String role) {
     return primaries();

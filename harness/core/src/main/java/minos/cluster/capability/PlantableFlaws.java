@@ -5,7 +5,7 @@ import java.util.Set;
 
 /** The known bugs that can be planted in a system. */
 public interface PlantableFlaws {
-  /** Marks a flaw that no run shows, only a test that was written for it. */
+  /** Marks a flaw that only a purpose-written test reveals, never a run. */
   String SCENE = "scene";
 
   /** Marks a flaw that shows in the results of clients. */

@@ -7,19 +7,19 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import minos.cluster.ServerExit;
 
-/** Tells what has happened to servers without an injected fault. */
+/** Reports what has happened to servers without an injected fault. */
 public interface ServerHealth {
   /**
-   * Processes that ended without an injected fault: a line each, with the node and its last output.
-   * A run with one does not pass.
+   * Processes that exited without an injected fault: a line each, with the node and its last
+   * output. A run with such an exit does not pass.
    */
   default List<String> deaths() {
     return List.of();
   }
 
   /**
-   * Whether every node has ended without an injected fault, and none will be restarted: then no
-   * client ever gets an answer. Asked every second, so it must be quick.
+   * Whether every node has exited without an injected fault, and none will be restarted: then no
+   * client ever gets an answer. Called every second, so it must be quick.
    */
   default boolean isExtinct() {
     return false;
@@ -38,14 +38,14 @@ public interface ServerHealth {
     return OptionalLong.empty();
   }
 
-  /** The {@link #deaths} with all that is known of them; may take seconds. */
+  /** The {@link #deaths} with all known details; may take seconds. */
   default List<ServerExit> exits() {
-    return deaths().stream().map(ServerExit::described).toList();
+    return deaths().stream().map(ServerExit::fromSentence).toList();
   }
 
   /**
-   * The folders on this machine with the data of the servers, and their core dumps, by the names
-   * under which a failed run keeps them.
+   * The local folders with the servers' data and core dumps, keyed by the name under which a failed
+   * run stores each.
    */
   default Map<String, Path> remains() {
     return Map.of();

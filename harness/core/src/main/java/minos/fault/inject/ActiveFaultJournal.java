@@ -15,10 +15,10 @@ public interface ActiveFaultJournal extends AutoCloseable {
    *
    * @param nanos since the run began
    */
-  default void breaking(Fault fault, long nanos) {}
+  default void recordInjection(Fault fault, long nanos) {}
 
   /** Records that all faults of a family are proven to be healed. */
-  default void healed(Fault.Family family, long nanos) {}
+  default void recordHealing(Fault.Family family, long nanos) {}
 
   /** Records that the cluster is removed, or is left as it is. */
   @Override

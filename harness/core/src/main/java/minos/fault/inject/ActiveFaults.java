@@ -18,7 +18,7 @@ import minos.fault.FaultType;
  * The faults that are active now; they determine the state of nodes and network when another fault
  * begins or ends.
  *
- * @param leaders the nodes that claim to lead, the newest first; empty unless the fault that begins
+ * @param leaders the nodes that claim to be leader, the newest first; empty unless the new fault
  *     needs them
  */
 record ActiveFaults(List<Fault.Resolved> all, List<String> leaders) {
@@ -63,7 +63,7 @@ record ActiveFaults(List<Fault.Resolved> all, List<String> leaders) {
   private Set<String> nodes(Predicate<Fault> which) {
     return all.stream()
         .filter(which)
-        .flatMap(fault -> fault.named().stream())
+        .flatMap(fault -> fault.namedNodes().stream())
         .collect(Collectors.toCollection(TreeSet::new));
   }
 
@@ -81,6 +81,9 @@ record ActiveFaults(List<Fault.Resolved> all, List<String> leaders) {
   }
 
   private static Optional<Disturbance> disturbance(Fault.Resolved fault) {
-    return fault.type().trouble().map(trouble -> new Disturbance(trouble, fault.value().amounts()));
+    return fault
+        .type()
+        .packetFault()
+        .map(trouble -> new Disturbance(trouble, fault.value().amounts()));
   }
 }

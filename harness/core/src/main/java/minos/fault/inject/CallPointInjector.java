@@ -40,7 +40,7 @@ final class CallPointInjector implements SingleNodeFaultInjector {
   @Override
   public Injected inject(Node node, NodeChange change) throws FaultNotInjected {
     if (!(change instanceof NodeChange.AtCall(CallPoint wanted))) {
-      throw change.refusal();
+      throw change.unsupportedError();
     }
     SystemCalls calls = calls(node);
     SystemCalls.Hit hit =
@@ -54,7 +54,7 @@ final class CallPointInjector implements SingleNodeFaultInjector {
       node.mayEnd(true);
     }
     synchronized (linkLock) {
-      calls.strike();
+      calls.injectAt();
     }
     Node.State state = node.state();
     if (wanted.then().kills() && !state.isGone()) {
@@ -67,25 +67,25 @@ final class CallPointInjector implements SingleNodeFaultInjector {
     Optional<DiskUse> use =
         wanted.then() == CallPoint.Then.POWER_LOSS ? node.diskUse() : Optional.empty();
     use.ifPresent(it -> evidence.add(it.describe(node.name())));
-    boolean hasSpared = use.flatMap(DiskUse::blindness).isPresent();
+    boolean hasSparedData = use.flatMap(DiskUse::blindness).isPresent();
     return new Injected(
         new NodeChange.AtCall(hit.point()),
         evidence,
-        hasSpared ? FaultExposure.harmless(evidence.getLast()) : FaultExposure.FULL);
+        hasSparedData ? FaultExposure.ineffective(evidence.getLast()) : FaultExposure.FULL);
   }
 
-  private static String whyMissed(CallPoint wanted, List<String> seen) {
-    if (seen.isEmpty()) {
+  private static String whyMissed(CallPoint wanted, List<String> seenKinds) {
+    if (seenKinds.isEmpty()) {
       return "made no call on a file in its data folder while the fault waited";
     }
-    String kinds = "'" + String.join("', '", seen) + "'";
+    String kinds = "'" + String.join("', '", seenKinds) + "'";
     return wanted.kind().startsWith(CallPoint.ANY)
         ? "made too few calls while the fault waited: " + kinds
         : "made no call '%s' while the fault waited, only %s".formatted(wanted.kind(), kinds);
   }
 
   @Override
-  public List<String> heal(Node node, Set<String> still) throws FaultNotInjected {
+  public List<String> heal(Node node, Set<String> stillFaulty) throws FaultNotInjected {
     calls(node).release();
     if (nodesWithError.remove(node.name())) {
       // A server may rightly exit or refuse all writes after an error, until an operator restarts
@@ -93,7 +93,7 @@ final class CallPointInjector implements SingleNodeFaultInjector {
       node.kill();
       node.mayEnd(hasDamagedData.test(node.name()));
     }
-    if (node.state() == Node.State.GONE && !still.contains(node.name())) {
+    if (node.state() == Node.State.GONE && !stillFaulty.contains(node.name())) {
       node.start();
     }
     return List.of(node.name() + ": " + node.state());

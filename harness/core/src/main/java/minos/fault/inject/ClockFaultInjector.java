@@ -10,19 +10,19 @@ import minos.fault.NodeChange;
 /** Makes the clocks of a node jump or run at another rate. */
 final class ClockFaultInjector implements SingleNodeFaultInjector {
   @Override
-  public Injected inject(Node node, NodeChange how) throws FaultNotInjected {
-    if (!(how instanceof NodeChange.Clock(ClockSetting setting))) {
-      throw how.refusal();
+  public Injected inject(Node node, NodeChange change) throws FaultNotInjected {
+    if (!(change instanceof NodeChange.Clock(ClockSetting setting))) {
+      throw change.unsupportedError();
     }
-    return new Injected(how, seen(node, setting));
+    return new Injected(change, setClock(node, setting));
   }
 
   @Override
-  public List<String> heal(Node node, Set<String> still) throws FaultNotInjected {
-    return seen(node, new ClockSetting.Right());
+  public List<String> heal(Node node, Set<String> stillFaulty) throws FaultNotInjected {
+    return setClock(node, new ClockSetting.Right());
   }
 
-  private static List<String> seen(Node node, ClockSetting setting) throws FaultNotInjected {
-    return SingleNodeFaultInjector.named(node, node.clock().set(setting));
+  private static List<String> setClock(Node node, ClockSetting setting) throws FaultNotInjected {
+    return SingleNodeFaultInjector.prefixWithNode(node, node.clock().set(setting));
   }
 }

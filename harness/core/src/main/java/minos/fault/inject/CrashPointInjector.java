@@ -16,10 +16,10 @@ import minos.fault.NodeChange;
 
 /** Crashes a node at a named point of its protocol, and confirms this from its last output. */
 final class CrashPointInjector implements SingleNodeFaultInjector {
-  private static final Duration REACH_LIMIT = Duration.ofSeconds(15);
-  private static final Duration END_LIMIT = Duration.ofSeconds(1);
-  private static final Duration ELECTION_LIMIT = Duration.ofSeconds(5);
-  private static final Duration LOG_LIMIT = Duration.ofSeconds(2);
+  private static final Duration CRASH_TIMEOUT = Duration.ofSeconds(15);
+  private static final Duration EXIT_TIMEOUT = Duration.ofSeconds(1);
+  private static final Duration ELECTION_WAIT = Duration.ofSeconds(5);
+  private static final Duration LOG_TIMEOUT = Duration.ofSeconds(2);
 
   private final Cluster cluster;
 
@@ -33,45 +33,47 @@ final class CrashPointInjector implements SingleNodeFaultInjector {
   @Override
   public Injected inject(Node node, NodeChange change) throws FaultNotInjected {
     if (!(change instanceof NodeChange.Crash(CrashPoint point))) {
-      throw change.refusal();
+      throw change.unsupportedError();
     }
-    String how = point.label();
+    String pointLabel = point.label();
     for (Node leader : killedLeaders) {
       leader.start();
     }
     killedLeaders.clear();
     node.mayEnd(true);
-    Optional<String> refusal = refusal(node, point);
-    // A busy node may reach the point and exit before it confirms the order.
-    if (refusal.isPresent() && !cluster.await(END_LIMIT, () -> NodeReadinessWait.isGone(node))) {
-      throw new FaultNotInjected(refusal.get());
+    Optional<String> armError = tryArm(node, point);
+    // A busy node may reach the point and exit before it confirms the command.
+    if (armError.isPresent()
+        && !cluster.await(EXIT_TIMEOUT, () -> NodeReadinessWait.isGone(node))) {
+      throw new FaultNotInjected(armError.get());
     }
-    String meanwhile = isOfElections(point) ? election(node) : "";
-    if (!cluster.await(REACH_LIMIT, () -> NodeReadinessWait.isGone(node))) {
+    String electionNote = needsElection(point) ? forceElection(node) : "";
+    if (!cluster.await(CRASH_TIMEOUT, () -> NodeReadinessWait.isGone(node))) {
       Saboteur.Report ignored = node.saboteur().desist();
       throw new FaultNotApplicableException(
           "%s did not reach crash point %s within %d s"
-              .formatted(node.name(), how, REACH_LIMIT.toSeconds()));
+              .formatted(node.name(), pointLabel, CRASH_TIMEOUT.toSeconds()));
     }
     // The log may arrive a moment after the process has exited.
-    if (!cluster.await(LOG_LIMIT, () -> node.lastWords().contains(how))) {
+    if (!cluster.await(LOG_TIMEOUT, () -> node.lastWords().contains(pointLabel))) {
       throw new FaultNotInjected(
           "%s exited, but not at crash point %s; last output: %s"
-              .formatted(node.name(), how, node.lastWords()));
+              .formatted(node.name(), pointLabel, node.lastWords()));
     }
     return new Injected(
-        change, List.of(node.name() + ": " + State.GONE + " at " + how + meanwhile));
+        change, List.of(node.name() + ": " + State.GONE + " at " + pointLabel + electionNote));
   }
 
-  private Optional<String> refusal(Node node, CrashPoint point) {
+  private Optional<String> tryArm(Node node, CrashPoint point) {
     try {
-      // It may be the leader that was killed for the previous node, and only just restarted.
-      boolean waits =
+      // The node may be the leader that was killed for the previous target, and has only just
+      // restarted.
+      boolean isArmed =
           NodeReadinessWait.awaitSaboteur(cluster, node)
               .crashAt(point)
               .armed()
               .equals(point.label());
-      return waits
+      return isArmed
           ? Optional.empty()
           : Optional.of(node.name() + " did not accept crash point " + point.label());
     } catch (FaultNotInjected e) {
@@ -79,7 +81,7 @@ final class CrashPointInjector implements SingleNodeFaultInjector {
     }
   }
 
-  private static boolean isOfElections(CrashPoint point) {
+  private static boolean needsElection(CrashPoint point) {
     return point == CrashPoint.BEFORE_BALLOT_FORCE || point == CrashPoint.AFTER_BALLOT_FORCE;
   }
 
@@ -87,22 +89,24 @@ final class CrashPointInjector implements SingleNodeFaultInjector {
    * Starts an election, since a node writes its vote only in a new term: kills the leader, or
    * transfers leadership to the voter if a kill would leave no majority.
    */
-  private String election(Node voter) throws FaultNotInjected {
-    // An election that is running may be over for the voter before its crash point was set.
-    boolean led =
+  private String forceElection(Node voter) throws FaultNotInjected {
+    // The voter may have finished its part in a running election before its crash point was set.
+    boolean hasLeaderOrCrashed =
         cluster.await(
-            ELECTION_LIMIT, () -> NodeReadinessWait.isGone(voter) || cluster.leader().isPresent());
+            ELECTION_WAIT, () -> NodeReadinessWait.isGone(voter) || cluster.leader().isPresent());
     Optional<Node> leader = cluster.leader().flatMap(this::node);
-    if (!led || NodeReadinessWait.isGone(voter) || leader.isEmpty()) {
+    if (!hasLeaderOrCrashed || NodeReadinessWait.isGone(voter) || leader.isEmpty()) {
       return "";
     }
     if (leader.get().name().equals(voter.name())) {
       Optional<Node> successor =
           cluster.nodes().stream().filter(node -> !node.name().equals(voter.name())).findFirst();
-      return successor.isEmpty() ? "" : "; it was the leader; " + handOver(successor.get());
+      return successor.isEmpty()
+          ? ""
+          : "; it was the leader; " + transferLeadership(successor.get());
     }
     if (!hasMajorityWithoutOneNode()) {
-      return "; " + leader.get().name() + " was the leader; " + handOver(voter);
+      return "; " + leader.get().name() + " was the leader; " + transferLeadership(voter);
     }
     leader.get().kill();
     killedLeaders.add(leader.get());
@@ -110,14 +114,14 @@ final class CrashPointInjector implements SingleNodeFaultInjector {
   }
 
   private boolean hasMajorityWithoutOneNode() throws FaultNotInjected {
-    return 2 * (running() - 1) > cluster.nodes().size();
+    return 2 * (countRunning() - 1) > cluster.nodes().size();
   }
 
   private Optional<Node> node(String name) {
     return cluster.nodes().stream().filter(node -> node.name().equals(name)).findFirst();
   }
 
-  private int running() throws FaultNotInjected {
+  private int countRunning() throws FaultNotInjected {
     int running = 0;
     for (Node node : cluster.nodes()) {
       running += node.state() == State.RUNNING ? 1 : 0;
@@ -125,9 +129,9 @@ final class CrashPointInjector implements SingleNodeFaultInjector {
     return running;
   }
 
-  private String handOver(Node successor) throws FaultNotInjected {
-    Members.Wish wish = new Members.Wish.Transfer(successor.name());
-    return String.join("", new MembershipChangeRequester(cluster).members().ask(List.of(wish)));
+  private String transferLeadership(Node successor) throws FaultNotInjected {
+    Members.Wish request = new Members.Wish.Transfer(successor.name());
+    return String.join("", new MembershipChangeRequester(cluster).members().ask(List.of(request)));
   }
 
   /**
@@ -135,12 +139,12 @@ final class CrashPointInjector implements SingleNodeFaultInjector {
    * Nodes that another fault has killed stay down until that one is healed.
    */
   @Override
-  public List<String> heal(Node node, Set<String> still) throws FaultNotInjected {
+  public List<String> heal(Node node, Set<String> stillFaulty) throws FaultNotInjected {
     List<Node> down = new ArrayList<>(killedLeaders);
     down.add(node);
     killedLeaders.clear();
     for (Node each : down) {
-      if (each.state() == State.GONE && !still.contains(each.name())) {
+      if (each.state() == State.GONE && !stillFaulty.contains(each.name())) {
         each.start();
       }
     }

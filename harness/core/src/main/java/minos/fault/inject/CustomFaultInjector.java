@@ -18,28 +18,28 @@ import minos.fault.FaultValue;
 /** Injects custom faults, which the store itself defines, into one node after the other. */
 final class CustomFaultInjector implements TargetedFaultInjector {
 
-  private static final Duration START_LIMIT = Duration.ofSeconds(15);
+  private static final Duration START_TIMEOUT = Duration.ofSeconds(15);
 
   private final Cluster cluster;
 
   /** The fault of each node that is not yet healed. */
-  private final Map<String, String> affected = new ConcurrentHashMap<>();
+  private final Map<String, String> faultByNode = new ConcurrentHashMap<>();
 
   /** The nodes whose faults are healed as soon as no other fault keeps them down. */
-  private final Set<String> delayed = ConcurrentHashMap.newKeySet();
+  private final Set<String> pendingHeals = ConcurrentHashMap.newKeySet();
 
   CustomFaultInjector(Cluster cluster) {
     this.cluster = cluster;
   }
 
   @Override
-  public FaultOutcome repeat(FaultType type, FaultValue value, ActiveFaults active) {
+  public FaultOutcome injectResolved(FaultType type, FaultValue value, ActiveFaults active) {
     FaultOutcome.Change<Node> injection =
         node -> {
-          affected.put(node.name(), type.label());
+          faultByNode.put(node.name(), type.label());
           return faults().inject(type.label(), node).observations();
         };
-    return FaultOutcome.ofEach(cluster, value.nodes()::contains, injection).with(value);
+    return FaultOutcome.attemptOnNodes(cluster, value.nodes()::contains, injection).with(value);
   }
 
   /**
@@ -49,38 +49,37 @@ final class CustomFaultInjector implements TargetedFaultInjector {
    * @param active the faults that stay active
    */
   FaultOutcome heal(ActiveFaults active) {
-    Set<String> still = active.nodes(Family.CUSTOM);
+    Set<String> stillFaulty = active.nodes(Family.CUSTOM);
     Set<String> down = active.down();
-    return FaultOutcome.ofEach(
+    return FaultOutcome.attemptOnNodes(
         cluster,
-        name -> affected.containsKey(name) && !still.contains(name),
-        node -> down.contains(node.name()) ? delay(node) : heal(node));
+        name -> faultByNode.containsKey(name) && !stillFaulty.contains(name),
+        node -> down.contains(node.name()) ? delayHealing(node) : heal(node));
   }
 
-  private List<String> delay(Node node) {
-    delayed.add(node.name());
+  private List<String> delayHealing(Node node) {
+    pendingHeals.add(node.name());
     return List.of(node.name() + ": healed later, because another fault keeps the node down");
   }
 
-  /**
-   * Heals the nodes that were down when their faults should have been healed, and no longer are.
-   */
+  /** Heals the nodes that were down when their faults should have been healed, and are now up. */
   FaultOutcome healDelayed(ActiveFaults active) {
     Set<String> down = active.down();
     FaultOutcome outcome = FaultOutcome.healed(List.of());
     for (Node node : cluster.nodes()) {
-      if (!down.contains(node.name()) && delayed.remove(node.name())) {
-        FaultOutcome[] last = {FaultOutcome.of(null, node, this::heal)};
+      if (!down.contains(node.name()) && pendingHeals.remove(node.name())) {
+        FaultOutcome[] last = {FaultOutcome.attempt(null, node, this::heal)};
         // A server that has just been started may not yet answer.
         boolean healed =
             cluster.await(
-                START_LIMIT,
+                START_TIMEOUT,
                 () -> {
-                  last[0] = last[0].isWhole() ? last[0] : FaultOutcome.of(null, node, this::heal);
-                  return last[0].isWhole();
+                  last[0] =
+                      last[0].isSuccess() ? last[0] : FaultOutcome.attempt(null, node, this::heal);
+                  return last[0].isSuccess();
                 });
         if (!healed) {
-          delayed.add(node.name());
+          pendingHeals.add(node.name());
         }
         outcome = outcome.and(last[0]);
       }
@@ -89,12 +88,12 @@ final class CustomFaultInjector implements TargetedFaultInjector {
   }
 
   private List<String> heal(Node node) throws FaultNotInjected {
-    String fault = Objects.requireNonNull(affected.get(node.name()));
+    String fault = Objects.requireNonNull(faultByNode.get(node.name()));
     List<String> evidence =
         node.state() == State.LOST
             ? List.of(node.name() + ": " + State.LOST)
             : faults().heal(fault, node).observations();
-    affected.remove(node.name());
+    faultByNode.remove(node.name());
     return evidence;
   }
 

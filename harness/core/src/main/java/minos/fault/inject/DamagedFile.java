@@ -15,16 +15,21 @@ import minos.fault.NodeChange;
 import minos.generate.Seed;
 
 /**
- * A file in which a bit was flipped or whose end was cut off, or that is an older copy, with what
- * is needed to restore it.
+ * A file with a flipped bit, a truncated file or a reverted file, with the data needed to restore
+ * it.
  *
- * @param bytes the original ones, from this position on
- * @param left the whole damaged file
+ * @param originalBytes the original bytes, starting at {@code position}
+ * @param damagedContent the whole content of the damaged file
  * @param evidence what was read back
  */
 @SuppressWarnings("ArrayRecordComponent") // never compared
 record DamagedFile(
-    String file, boolean isFlippedBit, int position, byte[] bytes, byte[] left, String evidence) {
+    String file,
+    boolean isFlippedBit,
+    int position,
+    byte[] originalBytes,
+    byte[] damagedContent,
+    String evidence) {
   /**
    * The number of bytes at the end of a log in which no bit is flipped, because a store cannot
    * distinguish such damage from a torn last write that it never acknowledged.
@@ -33,7 +38,7 @@ record DamagedFile(
 
   /**
    * Chooses a file, and either a bit to flip in its written part or a size that cuts off up to half
-   * of that part; empty if no file has enough.
+   * of that part; empty if no file has enough data.
    */
   static Optional<NodeChange> choose(StoredFiles files, FileCorruption corruption, Seed seed)
       throws FaultNotInjected {
@@ -43,11 +48,12 @@ record DamagedFile(
     }
     String name = seed.pick(List.copyOf(corruptible.keySet()));
     int written = Objects.requireNonNull(corruptible.get(name));
-    Seed where = seed.child("where");
+    Seed offsetSeed = seed.child("where");
     return Optional.of(
         corruption.flips()
-            ? new NodeChange.FlippedBit(name, where.below(written), seed.child("bit").below(8))
-            : new NodeChange.CutFile(name, written - 1 - where.below((written + 1) / 2)));
+            ? new NodeChange.FlippedBit(name, offsetSeed.below(written), seed.child("bit").below(8))
+            : new NodeChange.TruncatedFile(
+                name, written - 1 - offsetSeed.below((written + 1) / 2)));
   }
 
   /** Files that can be corrupted, and how many bytes of each. */
@@ -66,17 +72,18 @@ record DamagedFile(
   }
 
   /** Damages a file of a node that is down. */
-  static DamagedFile of(Node node, StoredFiles files, NodeChange exactly) throws FaultNotInjected {
-    if (exactly instanceof NodeChange.FlippedBit(String name, long offset, int bit)) {
+  static DamagedFile damage(Node node, StoredFiles files, NodeChange change)
+      throws FaultNotInjected {
+    if (change instanceof NodeChange.FlippedBit(String name, long offset, int bit)) {
       return flip(node, files, name, Math.clamp(offset, 0, Integer.MAX_VALUE), 1 << bit);
     }
-    if (exactly instanceof NodeChange.CutFile(String name, long size)) {
-      return cut(node, files, name, Math.clamp(size, 0, Integer.MAX_VALUE));
+    if (change instanceof NodeChange.TruncatedFile(String name, long size)) {
+      return truncate(node, files, name, Math.clamp(size, 0, Integer.MAX_VALUE));
     }
-    throw exactly.refusal();
+    throw change.unsupportedError();
   }
 
-  private static DamagedFile cut(Node node, StoredFiles files, String name, int size)
+  private static DamagedFile truncate(Node node, StoredFiles files, String name, int size)
       throws FaultNotInjected {
     byte[] before = read(node, files, name);
     require(size < before.length, node, name + " is too short to be cut to " + size + " bytes");
@@ -92,7 +99,7 @@ record DamagedFile(
         "%s cut from %d to %d bytes".formatted(name, before.length, after));
   }
 
-  static DamagedFile replaced(Node node, StoredFiles files, String name, byte[] older)
+  static DamagedFile revert(Node node, StoredFiles files, String name, byte[] older)
       throws FaultNotInjected {
     byte[] before = files.read(name);
     files.write(name, 0, older);
@@ -112,25 +119,25 @@ record DamagedFile(
       throws FaultNotInjected {
     byte[] before = read(node, files, name);
     require(offset < before.length, node, name + " has no byte at " + offset);
-    byte was = before[offset];
-    byte wanted = (byte) (was ^ mask);
-    byte[] left = before.clone();
-    left[offset] = wanted;
-    files.write(name, offset, new byte[] {wanted});
+    byte original = before[offset];
+    byte flipped = (byte) (original ^ mask);
+    byte[] damagedContent = before.clone();
+    damagedContent[offset] = flipped;
+    files.write(name, offset, new byte[] {flipped});
     byte now = files.read(name)[offset];
-    require(now == wanted, node, name + " at " + offset + " is still " + hex(now));
+    require(now == flipped, node, name + " at " + offset + " is still " + hex(now));
     return new DamagedFile(
         name,
         true,
         offset,
-        new byte[] {was},
-        left,
-        "%s at %d: %s became %s".formatted(name, offset, hex(was), hex(now)));
+        new byte[] {original},
+        damagedContent,
+        "%s at %d: %s became %s".formatted(name, offset, hex(original), hex(now)));
   }
 
-  private static void require(boolean holds, Node node, String otherwise) throws FaultNotInjected {
+  private static void require(boolean holds, Node node, String message) throws FaultNotInjected {
     if (!holds) {
-      throw new FaultNotInjected(node.name() + ": " + otherwise);
+      throw new FaultNotInjected(node.name() + ": " + message);
     }
   }
 
@@ -153,26 +160,32 @@ record DamagedFile(
     return files.read(name);
   }
 
-  /** Whether the file is as it was left; around a flipped bit, that its sector is. */
+  /**
+   * Whether the file is unchanged since it was damaged; for a flipped bit, only a sector around it
+   * is compared.
+   */
   private boolean isUntouched(StoredFiles files) throws FaultNotInjected {
     if (!isListed(files, file)) {
       return false;
     }
     byte[] now = files.read(file);
     int from = Math.max(0, position - SECTOR_BYTES / 2);
-    int to = Math.min(left.length, from + SECTOR_BYTES);
+    int to = Math.min(damagedContent.length, from + SECTOR_BYTES);
     return isFlippedBit()
-        ? to <= now.length && Arrays.equals(now, from, to, left, from, to)
-        : Arrays.equals(now, left);
+        ? to <= now.length && Arrays.equals(now, from, to, damagedContent, from, to)
+        : Arrays.equals(now, damagedContent);
   }
 
-  /** Returns false if the server has changed the file, so that old bytes would be new damage. */
+  /**
+   * Restores the original bytes. Returns false instead if the server has changed the file, since
+   * the old bytes would then be new damage.
+   */
   boolean restore(StoredFiles files) throws FaultNotInjected {
     boolean isUntouched = isUntouched(files);
     if (isUntouched) {
-      files.write(file, position, bytes);
+      files.write(file, position, originalBytes);
       if (!isFlippedBit) {
-        files.truncate(file, position + (long) bytes.length);
+        files.truncate(file, position + (long) originalBytes.length);
       }
     }
     return isUntouched;

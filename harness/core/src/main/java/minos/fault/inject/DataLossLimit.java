@@ -20,53 +20,53 @@ final class DataLossLimit {
    * The nodes that have lost data; they count until the end of the run, since nobody can tell when
    * they have caught up.
    */
-  private final SortedSet<String> broken = new TreeSet<>();
+  private final SortedSet<String> nodesWithLoss = new TreeSet<>();
 
-  private final SortedSet<String> away = new TreeSet<>();
+  private final SortedSet<String> removedNodes = new TreeSet<>();
 
   DataLossLimit(Supplier<Roles> roles) {
     this.roles = roles;
   }
 
   /**
-   * Returns those of the wanted nodes that may lose data. If none may, returns a node that has
-   * already lost data.
+   * Returns the wanted nodes that may lose data, and counts them against the limit. If none may,
+   * returns a node that already counts.
    */
   List<String> allowLoss(List<String> wanted) {
-    List<String> losing = within(wanted);
-    broken.addAll(losing);
+    List<String> losing = withinLimit(wanted);
+    nodesWithLoss.addAll(losing);
     return losing;
   }
 
   /**
    * Returns those of the wanted nodes that may be removed from the cluster before {@link
-   * #allRejoined()} is called.
+   * #markAllRejoined()} is called.
    */
   List<String> allowRemoval(List<String> wanted) {
-    List<String> leaving = broken.isEmpty() ? wanted : within(wanted);
-    away.addAll(leaving);
+    List<String> leaving = nodesWithLoss.isEmpty() ? wanted : withinLimit(wanted);
+    removedNodes.addAll(leaving);
     return leaving;
   }
 
-  void allRejoined() {
-    away.clear();
+  void markAllRejoined() {
+    removedNodes.clear();
   }
 
-  private List<String> within(List<String> wanted) {
-    Set<String> missed = new TreeSet<>(broken);
-    missed.addAll(away);
+  private List<String> withinLimit(List<String> wanted) {
+    Set<String> countedNodes = new TreeSet<>(nodesWithLoss);
+    countedNodes.addAll(removedNodes);
     List<String> chosen = new ArrayList<>();
     for (String node : wanted) {
-      List<String> peers = roles.get().of(node).nodes();
-      if (missed.contains(node)
-          || peers.stream().filter(missed::contains).count() < (peers.size() - 1) / 2) {
-        missed.add(node);
+      List<String> peers = roles.get().roleOf(node).nodes();
+      if (countedNodes.contains(node)
+          || peers.stream().filter(countedNodes::contains).count() < (peers.size() - 1) / 2) {
+        countedNodes.add(node);
         chosen.add(node);
       }
     }
     return chosen.isEmpty()
-        ? missed.stream()
-            .filter(roles.get().of(wanted.getFirst()).nodes()::contains)
+        ? countedNodes.stream()
+            .filter(roles.get().roleOf(wanted.getFirst()).nodes()::contains)
             .limit(1)
             .toList()
         : chosen;

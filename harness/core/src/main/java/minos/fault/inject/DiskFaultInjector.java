@@ -16,8 +16,8 @@ import minos.fault.NodeChange;
 
 /** Makes a node's disk slow, full or faulty, or corrupts its files. */
 final class DiskFaultInjector implements SingleNodeFaultInjector {
-  private static final Duration EFFECT_LIMIT = Duration.ofSeconds(10);
-  private static final Duration END_LIMIT = Duration.ofSeconds(5);
+  private static final Duration EFFECT_TIMEOUT = Duration.ofSeconds(10);
+  private static final Duration EXIT_TIMEOUT = Duration.ofSeconds(5);
 
   private final Cluster cluster;
   private final FileCorruptor corruptor;
@@ -28,11 +28,11 @@ final class DiskFaultInjector implements SingleNodeFaultInjector {
   }
 
   @Override
-  public Injected inject(Node node, NodeChange how) throws FaultNotInjected {
-    if (how instanceof NodeChange.Corruption
-        || how instanceof NodeChange.FlippedBit
-        || how instanceof NodeChange.CutFile) {
-      return corruptor.inject(node, how);
+  public Injected inject(Node node, NodeChange change) throws FaultNotInjected {
+    if (change instanceof NodeChange.Corruption
+        || change instanceof NodeChange.FlippedBit
+        || change instanceof NodeChange.TruncatedFile) {
+      return corruptor.inject(node, change);
     }
     Optional<DiskUse> use = node.diskUse();
     if (use.isPresent() && use.get().written() == 0) {
@@ -42,23 +42,24 @@ final class DiskFaultInjector implements SingleNodeFaultInjector {
     Report before = saboteur.report();
     node.mayEnd(true); // a server whose disk fails may exit
     Report ignored =
-        switch (how) {
+        switch (change) {
           case NodeChange.SlowFsyncs(long millis) -> saboteur.slowForces(millis);
           case NodeChange.Plain.FULL -> saboteur.fillDisk();
           case NodeChange.Plain.FAIL -> saboteur.failForce();
-          default -> throw how.refusal();
+          default -> throw change.unsupportedError();
         };
-    boolean bit = cluster.await(EFFECT_LIMIT, () -> hasEffect(node, before));
-    if (!bit) {
+    boolean tookEffect = cluster.await(EFFECT_TIMEOUT, () -> hasEffect(node, before));
+    if (!tookEffect) {
       saboteur.desist();
       throw new FaultNotApplicableException(
           "%s: '%s' affected no disk operation within %d s"
-              .formatted(node.name(), how.label(), EFFECT_LIMIT.toSeconds()));
+              .formatted(node.name(), change.label(), EFFECT_TIMEOUT.toSeconds()));
     }
     List<String> evidence =
-        new ArrayList<>(List.of(node.name() + ": '" + how.label() + "': " + seen(node, before)));
+        new ArrayList<>(
+            List.of(node.name() + ": '" + change.label() + "': " + describeEffect(node, before)));
     use.ifPresent(it -> evidence.add(it.describe(node.name())));
-    return new Injected(how, evidence);
+    return new Injected(change, evidence);
   }
 
   private static boolean hasEffect(Node node, Report before) {
@@ -69,12 +70,12 @@ final class DiskFaultInjector implements SingleNodeFaultInjector {
       Report now = node.saboteur().report();
       return now.slowed() > before.slowed() || now.failed() > before.failed();
     } catch (FaultNotInjected e) {
-      return false; // it is ending, or too busy to answer
+      return false; // the node is exiting, or too busy to answer
     }
   }
 
-  private String seen(Node node, Report before) throws FaultNotInjected {
-    Optional<Report> after = answer(node);
+  private String describeEffect(Node node, Report before) throws FaultNotInjected {
+    Optional<Report> after = reportIfAlive(node);
     if (after.isEmpty()) {
       return "exited; last output: " + node.lastWords();
     }
@@ -85,11 +86,11 @@ final class DiskFaultInjector implements SingleNodeFaultInjector {
   }
 
   /** The report of a node; empty if the node has exited, or exits instead of answering. */
-  private Optional<Report> answer(Node node) throws FaultNotInjected {
+  private Optional<Report> reportIfAlive(Node node) throws FaultNotInjected {
     try {
       return node.state() == State.GONE ? Optional.empty() : Optional.of(node.saboteur().report());
     } catch (FaultNotInjected e) {
-      if (cluster.await(END_LIMIT, () -> NodeReadinessWait.isGone(node))) {
+      if (cluster.await(EXIT_TIMEOUT, () -> NodeReadinessWait.isGone(node))) {
         return Optional.empty();
       }
       throw e;
@@ -97,14 +98,14 @@ final class DiskFaultInjector implements SingleNodeFaultInjector {
   }
 
   @Override
-  public List<String> heal(Node node, Set<String> still) throws FaultNotInjected {
+  public List<String> heal(Node node, Set<String> stillFaulty) throws FaultNotInjected {
     Optional<String> repaired = corruptor.heal(node);
     if (repaired.isPresent()) {
       return List.of(node.name() + ": " + repaired.get());
     }
     if (node.state() == State.GONE) {
       if (node.saboteur().hearsWhileGone()) {
-        Report ignored = node.saboteur().desist(); // it might end again at once
+        Report ignored = node.saboteur().desist(); // otherwise the node might exit again at once
       }
       node.start();
     }

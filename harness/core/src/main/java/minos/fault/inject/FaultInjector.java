@@ -60,11 +60,12 @@ final class FaultInjector {
     FileCorruptor corruptor = new FileCorruptor(cluster);
     disks = new MultiNodeFaultInjector(cluster, new DiskFaultInjector(cluster, corruptor), limit);
     calls = new CallPointInjector(linkLock, corruptor::hasDamagedData);
-    // The nodes of a cluster have either kind of crash points.
-    boolean hasCalls = cluster.nodes().stream().anyMatch(node -> node.systemCalls().isPresent());
+    // A cluster crashes either at system calls or at protocol points, never both.
+    boolean supervisesSystemCalls =
+        cluster.nodes().stream().anyMatch(node -> node.systemCalls().isPresent());
     crashes =
         new MultiNodeFaultInjector(
-            cluster, hasCalls ? calls : new CrashPointInjector(cluster), limit);
+            cluster, supervisesSystemCalls ? calls : new CrashPointInjector(cluster), limit);
     wipes = new MultiNodeFaultInjector(cluster, new WipeInjector(requests), limit);
     resources = new MultiNodeFaultInjector(cluster, new ResourceLimitInjector(), limit);
     members = new MembershipChangeInjector(cluster, requests, limit);
@@ -73,11 +74,14 @@ final class FaultInjector {
   }
 
   /**
-   * @param active faults that are active and stay so
+   * Chooses the targets of a fault, and injects it.
+   *
+   * @param active the other faults, which stay active
    */
   FaultOutcome inject(Fault fault, ActiveFaults active, Seed seed) {
-    // Clocks and disks are prepared at the start, so those of spares that joined later are not.
-    boolean hitsSpares = !fault.needs().needsHelp() || fault.family().has(FamilyTrait.ADDS_UP);
+    // Clocks and disks are prepared only at the start, which leaves out spares that joined later.
+    boolean hitsSpares =
+        !fault.requiredCapability().needsHelp() || fault.family().has(FamilyTrait.ADDS_UP);
     Roles roles = hitsSpares ? cluster.roles() : rolesAtStart;
     TargetChooser chooser = new TargetChooser(cluster, roles, active.leaders(), fault.role());
     return lockingLinks(fault.family(), () -> inject(fault, chooser, active, seed));
@@ -89,21 +93,24 @@ final class FaultInjector {
           partitions.drop(chooser.choose(shape, seed).in(type.manner()), active);
       case Fault.BetweenRoles(FaultType type, RolePair pair) ->
           partitions.drop(pair.grudge(cluster.roles()).in(type.manner()), active);
-      case Fault.InRole confined -> inject(confined.within(), chooser, active, seed);
+      case Fault.InRole confined -> inject(confined.inner(), chooser, active, seed);
       case Fault.OnNodes(FaultType type, TargetNodes targets) ->
           inject(type, targets, chooser, active, seed);
       case Fault.Resolved(Fault original, FaultValue value) ->
-          injector(original.type()).repeat(original.type(), value, active);
+          injector(original.type()).injectResolved(original.type(), value, active);
     };
   }
 
   private FaultOutcome inject(
       FaultType type, TargetNodes targets, TargetChooser chooser, ActiveFaults active, Seed seed) {
-    boolean addsUp = type.family().has(FamilyTrait.ADDS_UP);
+    boolean canStack = type.family().has(FamilyTrait.ADDS_UP);
     try {
       TargetNodes.Choice choice =
           chooser.choose(
-              targets, seed, type.requiredState(), addsUp ? Set.of() : active.nodes(type.family()));
+              targets,
+              seed,
+              type.requiredState(),
+              canStack ? Set.of() : active.nodes(type.family()));
       return choice.nodes().isEmpty()
           ? FaultOutcome.notApplicable(choice.notes())
           : injector(type).inject(type, choice.nodes(), active, seed).withNotes(choice.notes());
@@ -154,16 +161,16 @@ final class FaultInjector {
   /**
    * Heals all faults of a family except those that stay active.
    *
-   * @param active of all families
-   * @param hitLater tells which nodes a newer fault has ended or paused meanwhile
+   * @param active the faults that stay active, in all families
+   * @param hitLater tests whether a newer fault has ended or paused a node in the meantime
    */
   FaultOutcome heal(Family family, ActiveFaults active, Predicate<String> hitLater) {
-    return lockingLinks(family, () -> healOnly(family, active, hitLater))
+    return lockingLinks(family, () -> healFamily(family, active, hitLater))
         .and(custom.healDelayed(active));
   }
 
-  private FaultOutcome healOnly(Family family, ActiveFaults active, Predicate<String> hitLater) {
-    Set<String> still = active.nodes(family);
+  private FaultOutcome healFamily(Family family, ActiveFaults active, Predicate<String> hitLater) {
+    Set<String> stillFaulty = active.nodes(family);
     Set<String> wiped = active.wiped();
     return switch (family) {
       case PARTITION -> partitions.heal(active);
@@ -171,29 +178,29 @@ final class FaultInjector {
       case KILL ->
           kills.heal(
               hitLater
-                  .or(still::contains)
+                  .or(stillFaulty::contains)
                   .or(wiped::contains)
                   .or(active.damaged()::contains)
                   .or(active.armed()::contains),
               active.nodes(Family.PAUSE));
-      case PAUSE -> pauses.heal(hitLater.or(still::contains), Set.of());
-      case CLOCK -> clocks.heal(still, wiped);
-      case DISK -> disks.heal(still, wiped);
-      case CRASH -> crashes.heal(still, wiped);
-      case WIPE -> readmit(still, wiped);
+      case PAUSE -> pauses.heal(hitLater.or(stillFaulty::contains), Set.of());
+      case CLOCK -> clocks.heal(stillFaulty, wiped);
+      case DISK -> disks.heal(stillFaulty, wiped);
+      case CRASH -> crashes.heal(stillFaulty, wiped);
+      case WIPE -> readmit(stillFaulty, wiped);
       case MEMBERS ->
           members.heal(
               active.nodes(
                   List.of(BuiltInFaultType.MEMBERS_REMOVE, BuiltInFaultType.MEMBERS_DEMOTE)));
-      case RESOURCES -> resources.heal(still, wiped);
+      case RESOURCES -> resources.heal(stillFaulty, wiped);
       case UPGRADE -> upgrades.heal(active);
       case CUSTOM -> custom.heal(active);
     };
   }
 
   /** Readmits wiped nodes, and then heals their other faults that should have ended before. */
-  private FaultOutcome readmit(Set<String> still, Set<String> wiped) {
-    FaultOutcome healed = wipes.heal(still, Set.of());
+  private FaultOutcome readmit(Set<String> stillFaulty, Set<String> wiped) {
+    FaultOutcome healed = wipes.heal(stillFaulty, Set.of());
     for (MultiNodeFaultInjector each : List.of(clocks, disks, crashes, resources)) {
       healed = healed.and(each.healDelayed(wiped));
     }

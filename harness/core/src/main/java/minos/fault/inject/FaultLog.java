@@ -29,7 +29,7 @@ final class FaultLog {
    * For each node, the index of the last fault that should end or pause its process; read by other
    * threads.
    */
-  private final Map<String, Integer> lastHits = new ConcurrentHashMap<>();
+  private final Map<String, Integer> lastFaultByNode = new ConcurrentHashMap<>();
 
   /** A fault and its state. */
   private static final class Entry {
@@ -37,16 +37,16 @@ final class FaultLog {
     private FaultRecord record;
 
     /** Client operations that completed before it took effect. */
-    private long endedBefore;
+    private long opsCompletedBefore;
 
     /** Client operations that succeeded before the fault took effect. */
-    private long okBefore;
+    private long opsOkBefore;
 
     /** Whether the fault should have ended, even if its healing failed. */
-    private boolean over;
+    private boolean healRequested;
 
     /** Whether it is being healed. */
-    private boolean ending;
+    private boolean isHealing;
 
     Entry(Fault fault, FaultRecord record) {
       this.fault = fault;
@@ -56,7 +56,7 @@ final class FaultLog {
 
   /** Adds a fault that is about to be injected: from now on it may be active. */
   int begin(Fault fault, long nanos, Optional<FaultTrigger> trigger) {
-    FaultRecord asked =
+    FaultRecord requested =
         new FaultRecord(
             fault,
             null,
@@ -66,31 +66,34 @@ final class FaultLog {
             List.of(),
             FaultRecord.Service.NONE,
             FaultExposure.FULL);
-    entries.add(new Entry(fault, asked));
-    int place = entries.size() - 1;
-    if (isOfProcesses(fault)) {
-      FaultFootprint.nodes(fault).forEach(node -> lastHits.put(node, place));
+    entries.add(new Entry(fault, requested));
+    int index = entries.size() - 1;
+    if (isProcessFault(fault)) {
+      FaultFootprint.nodes(fault).forEach(node -> lastFaultByNode.put(node, index));
     }
-    return place;
+    return index;
   }
 
-  void applied(int number, FaultOutcome outcome, Nemesis.Witness witness, Roles roles) {
+  void recordInjection(
+      int number, FaultOutcome outcome, Nemesis.LoadProgress progress, Roles roles) {
     Entry entry = entries.get(number);
-    FaultRecord asked = entry.record;
-    entry.endedBefore = witness.ended();
-    entry.okBefore = witness.ok();
+    FaultRecord requested = entry.record;
+    entry.opsCompletedBefore = progress.completedOps();
+    entry.opsOkBefore = progress.okOps();
     boolean leavesMajority =
-        outcome.isWhole()
-            && entry.okBefore > 0 // else the store has not served anything yet
+        outcome.isSuccess()
+            && entry.opsOkBefore > 0 // else the store has not served anything yet
             && outcome.value() != null
             && !outcome.value().equals(FaultValue.Nodes.NOBODY) // hit no node
             && entry.fault.leavesMajority(outcome.value(), roles);
     entry.record =
         new FaultRecord(
-            asked.fault(),
+            requested.fault(),
             outcome.value(),
-            asked.askedNanos(),
-            asked.injection().with(outcome.isWhole() ? witness.nanos() : null, outcome.evidence()),
+            requested.requestedNanos(),
+            requested
+                .injection()
+                .with(outcome.isSuccess() ? progress.nanos() : null, outcome.evidence()),
             FaultRecord.Proof.NONE,
             outcome.errors(),
             new FaultRecord.Service(0, 0, leavesMajority),
@@ -98,58 +101,60 @@ final class FaultLog {
   }
 
   /** Faults that are healed together, by their index. */
-  record Healing(Set<Integer> places) {}
+  record Healing(Set<Integer> indexes) {}
 
   /**
-   * Begins to heal a fault, or all of a family, and with them those whose healing has failed
-   * before.
+   * Begins to heal one fault or all faults of a family, together with the faults whose healing
+   * failed earlier.
    *
    * @param number as in {@link minos.fault.schedule.FaultAction.Heal}; empty for all
    * @throws IllegalArgumentException if there was no such fault
    */
   Healing beginHealing(Fault.Family family, OptionalLong number) {
     if (number.isPresent()) {
-      entry(family, number.getAsLong()).over = true;
+      entry(family, number.getAsLong()).healRequested = true;
     } else {
-      inForce(family).forEach(entry -> entry.over = true);
+      unhealed(family).forEach(entry -> entry.healRequested = true);
     }
-    Set<Integer> places = new TreeSet<>();
-    for (Entry entry : inForce(family)) {
-      if (entry.over && !entry.ending) {
-        entry.ending = true;
-        places.add(entries.indexOf(entry));
+    Set<Integer> indexes = new TreeSet<>();
+    for (Entry entry : unhealed(family)) {
+      if (entry.healRequested && !entry.isHealing) {
+        entry.isHealing = true;
+        indexes.add(entries.indexOf(entry));
       }
     }
-    return new Healing(places);
+    return new Healing(indexes);
   }
 
   /** The faults that {@link #beginHealing} would heal. */
   List<Fault> toHeal(Fault.Family family, OptionalLong number) {
-    return inForce(family).stream()
-        .filter(entry -> !entry.ending)
+    return unhealed(family).stream()
+        .filter(entry -> !entry.isHealing)
         .filter(entry ->
-            entry.over || number.isEmpty() || entries.indexOf(entry) == number.getAsLong() - 1)
+            entry.healRequested
+                || number.isEmpty()
+                || entries.indexOf(entry) == number.getAsLong() - 1)
         .map(entry -> entry.fault)
         .toList();
   }
 
   /**
-   * Returns a test for nodes that are hit by faults which begin after this call; healing older
+   * Returns a predicate for nodes that are hit by faults which begin after this call; healing older
    * faults must leave those nodes alone. May be used by any thread.
    */
   Predicate<String> hitLater() {
     int next = entries.size();
-    return node -> lastHits.getOrDefault(node, -1) >= next;
+    return node -> lastFaultByNode.getOrDefault(node, -1) >= next;
   }
 
   /**
    * Whether another kind of fault has hit one of these nodes since shortly before a fault began.
    */
   boolean wasDisturbed(int number, Set<String> nodes, long beforeNanos) {
-    Entry own = entries.get(number);
-    long since = own.record.askedNanos() - beforeNanos;
+    Entry entry = entries.get(number);
+    long since = entry.record.requestedNanos() - beforeNanos;
     return entries.stream()
-        .filter(other -> other.fault.family() != own.fault.family())
+        .filter(other -> other.fault.family() != entry.fault.family())
         .filter(other ->
             Objects.requireNonNullElse(other.record.healedNanos(), Long.MAX_VALUE) >= since)
         // A crash at a call has no record yet when the command that it interrupts fails.
@@ -157,13 +162,13 @@ final class FaultLog {
         .anyMatch(hit -> !Collections.disjoint(hit, nodes));
   }
 
-  private static boolean isOfProcesses(Fault fault) {
+  private static boolean isProcessFault(Fault fault) {
     return fault.family().has(FamilyTrait.OF_PROCESSES);
   }
 
   /** Forgets healings that never completed, so that the next one heals these faults again. */
   void forgetHealings() {
-    entries.forEach(entry -> entry.ending = false);
+    entries.forEach(entry -> entry.isHealing = false);
   }
 
   private Entry entry(Fault.Family family, long number) {
@@ -177,22 +182,23 @@ final class FaultLog {
   }
 
   /** The active faults, without the one that has just begun. */
-  ActiveFaults activeExcept(int begun) {
-    return open(entry -> !entry.over && entries.indexOf(entry) != begun);
+  ActiveFaults activeExcept(int newFaultIndex) {
+    return activeMatching(entry -> !entry.healRequested && entries.indexOf(entry) != newFaultIndex);
   }
 
   /** The faults that remain active when these faults are healed. */
-  ActiveFaults activeExcept(Healing ended) {
-    return open(
-        entry -> (!entry.over || entry.ending) && !ended.places().contains(entries.indexOf(entry)));
+  ActiveFaults activeExcept(Healing healing) {
+    return activeMatching(entry ->
+        (!entry.healRequested || entry.isHealing)
+            && !healing.indexes().contains(entries.indexOf(entry)));
   }
 
-  private ActiveFaults open(Predicate<Entry> which) {
+  private ActiveFaults activeMatching(Predicate<Entry> which) {
     return new ActiveFaults(
         entries.stream()
             .filter(entry -> !entry.record.healed() && !entry.record.hitNobody())
             .filter(which)
-            .flatMap(entry -> chosen(entry).stream())
+            .flatMap(entry -> resolve(entry).stream())
             .toList());
   }
 
@@ -200,45 +206,46 @@ final class FaultLog {
    * The fault with the nodes that it hit; if it has only just begun, with the nodes whose processes
    * it will end or pause.
    */
-  private static Optional<Fault.Resolved> chosen(Entry entry) {
+  private static Optional<Fault.Resolved> resolve(Entry entry) {
     if (entry.fault instanceof Fault.Resolved resolved && resolved.isArmed()) {
       return Optional.of(resolved);
     }
-    Fault as = entry.fault.unresolved();
-    Set<String> nodes = isOfProcesses(as) ? FaultFootprint.nodes(entry.fault) : Set.of();
+    Fault original = entry.fault.unresolved();
+    Set<String> nodes = isProcessFault(original) ? FaultFootprint.nodes(entry.fault) : Set.of();
     FaultValue value = entry.record.value();
     return value != null && !entry.record.nodes().isEmpty()
-        ? Optional.of(new Fault.Resolved(as, value))
+        ? Optional.of(new Fault.Resolved(original, value))
         : nodes.isEmpty()
             ? Optional.empty()
-            : Optional.of(new Fault.Resolved(as, new FaultValue.Nodes(List.copyOf(nodes))));
+            : Optional.of(new Fault.Resolved(original, new FaultValue.Nodes(List.copyOf(nodes))));
   }
 
   /** Records whether faults were healed. */
-  void healed(Healing ended, FaultOutcome outcome, Nemesis.Witness witness) {
-    for (int place : ended.places()) {
-      Entry entry = entries.get(place);
+  void recordHealing(Healing healing, FaultOutcome outcome, Nemesis.LoadProgress progress) {
+    for (int index : healing.indexes()) {
+      Entry entry = entries.get(index);
       if (!entry.record.healed()) {
-        entry.ending = false;
-        entry.record = healed(entry, outcome, witness);
+        entry.isHealing = false;
+        entry.record = recordHealing(entry, outcome, progress);
       }
     }
   }
 
-  private static FaultRecord healed(Entry entry, FaultOutcome outcome, Nemesis.Witness witness) {
-    FaultRecord was = entry.record;
+  private static FaultRecord recordHealing(
+      Entry entry, FaultOutcome outcome, Nemesis.LoadProgress progress) {
+    FaultRecord previous = entry.record;
     return new FaultRecord(
-        was.fault(),
-        was.value(),
-        was.askedNanos(),
-        outcome.disproves() ? was.injection().withdrawn() : was.injection(),
-        new FaultRecord.Proof(outcome.isWhole() ? witness.nanos() : null, outcome.evidence()),
-        Stream.concat(was.errors().stream(), outcome.errors().stream()).distinct().toList(),
+        previous.fault(),
+        previous.value(),
+        previous.requestedNanos(),
+        outcome.disprovesFault() ? previous.injection().withdrawn() : previous.injection(),
+        new FaultRecord.Proof(outcome.isSuccess() ? progress.nanos() : null, outcome.evidence()),
+        Stream.concat(previous.errors().stream(), outcome.errors().stream()).distinct().toList(),
         new FaultRecord.Service(
-            was.appliedNanos() == null ? 0 : witness.begun() - entry.endedBefore,
-            was.appliedNanos() == null ? 0 : witness.ok() - entry.okBefore,
-            was.service().leavesMajority()),
-        was.exposure());
+            previous.appliedNanos() == null ? 0 : progress.startedOps() - entry.opsCompletedBefore,
+            previous.appliedNanos() == null ? 0 : progress.okOps() - entry.opsOkBefore,
+            previous.service().leavesMajority()),
+        previous.exposure());
   }
 
   List<FaultRecord> records() {
@@ -246,20 +253,20 @@ final class FaultLog {
   }
 
   /** The labels of the faults that are not yet proven to be healed. */
-  List<String> inForce() {
+  List<String> unhealed() {
     return entries.stream()
         .filter(entry -> !entry.record.healed())
         .map(entry -> entry.fault.label())
         .toList();
   }
 
-  private List<Entry> inForce(Fault.Family family) {
+  private List<Entry> unhealed(Fault.Family family) {
     return entries.stream()
         .filter(entry -> entry.fault.family() == family && !entry.record.healed())
         .toList();
   }
 
-  boolean isInForce(Fault.Family family) {
-    return !inForce(family).isEmpty();
+  boolean hasUnhealed(Fault.Family family) {
+    return !unhealed(family).isEmpty();
   }
 }

@@ -22,14 +22,14 @@ import org.jspecify.annotations.Nullable;
  * @param value for the history: nodes, or each node with what was done to it
  * @param evidence what was observed, also if only a part succeeded
  * @param errors what failed
- * @param disproves whether a healing has shown that its fault had no effect
+ * @param disprovesFault whether a healing has shown that its fault had no effect
  */
 record FaultOutcome(
     @Nullable FaultValue value,
     List<String> evidence,
     List<String> errors,
     FaultExposure exposure,
-    boolean disproves) {
+    boolean disprovesFault) {
 
   FaultOutcome(@Nullable FaultValue value, List<String> evidence, List<String> errors) {
     this(value, evidence, errors, FaultExposure.FULL, false);
@@ -37,15 +37,17 @@ record FaultOutcome(
 
   /** Changes a part of the cluster, and returns the evidence. */
   interface Change<T> {
-    List<String> apply(T part) throws FaultNotInjected;
+    List<String> apply(T target) throws FaultNotInjected;
   }
 
   /**
-   * @param value what is tried; null for a healing
+   * Applies a change, and returns its evidence or its failure.
+   *
+   * @param value the attempted fault value; null for a healing
    */
-  static <T> FaultOutcome of(@Nullable FaultValue value, T part, Change<T> change) {
+  static <T> FaultOutcome attempt(@Nullable FaultValue value, T target, Change<T> change) {
     try {
-      return new FaultOutcome(value, change.apply(part), List.of());
+      return new FaultOutcome(value, change.apply(target), List.of());
     } catch (FaultNotInjected e) {
       return failed(value, e);
     }
@@ -55,20 +57,21 @@ record FaultOutcome(
    * Changes some nodes in the order of the cluster; continues after a failure, so that the state of
    * all others is known.
    */
-  static FaultOutcome ofEach(Cluster cluster, Predicate<String> wanted, Change<Node> change) {
+  static FaultOutcome attemptOnNodes(
+      Cluster cluster, Predicate<String> wanted, Change<Node> change) {
     FaultOutcome all = healed(List.of());
     for (Node node : cluster.nodes()) {
-      all = wanted.test(node.name()) ? all.and(of(null, node, change)) : all;
+      all = wanted.test(node.name()) ? all.and(attempt(null, node, change)) : all;
     }
     return all;
   }
 
   FaultOutcome with(FaultValue other) {
-    return new FaultOutcome(other, evidence, errors, exposure, disproves);
+    return new FaultOutcome(other, evidence, errors, exposure, disprovesFault);
   }
 
   FaultOutcome with(FaultExposure other) {
-    return new FaultOutcome(value, evidence, errors, other, disproves);
+    return new FaultOutcome(value, evidence, errors, other, disprovesFault);
   }
 
   /** The outcome of a healing that has succeeded. */
@@ -81,7 +84,9 @@ record FaultOutcome(
   }
 
   /**
-   * @param value what was tried
+   * The outcome of a failed attempt.
+   *
+   * @param value the attempted fault value
    */
   static FaultOutcome failed(@Nullable FaultValue value, Exception cause) {
     return new FaultOutcome(
@@ -109,13 +114,13 @@ record FaultOutcome(
     return notApplicable(List.of("not applicable: " + why));
   }
 
-  boolean isWhole() {
+  boolean isSuccess() {
     return errors.isEmpty();
   }
 
   FaultOutcome withNotes(List<String> notes) {
     List<String> all = Stream.concat(notes.stream(), evidence.stream()).toList();
-    return new FaultOutcome(value, all, errors, exposure, disproves);
+    return new FaultOutcome(value, all, errors, exposure, disprovesFault);
   }
 
   /** Adds the evidence and the errors of another outcome. */
@@ -125,7 +130,7 @@ record FaultOutcome(
         Stream.concat(evidence.stream(), other.evidence.stream()).toList(),
         Stream.concat(errors.stream(), other.errors.stream()).toList(),
         exposure,
-        disproves || other.disproves);
+        disprovesFault || other.disprovesFault);
   }
 
   /**

@@ -1,7 +1,7 @@
 package minos.fault.inject;
 
-import static minos.fault.inject.NodeReadinessWait.canBeAsked;
 import static minos.fault.inject.NodeReadinessWait.isGone;
+import static minos.fault.inject.NodeReadinessWait.reportsReadiness;
 
 import java.time.Duration;
 import java.util.Arrays;
@@ -30,19 +30,19 @@ final class FileCorruptor {
    * The time limit for a node to write the file to corrupt; a store writes its first snapshot only
    * after a while.
    */
-  private static final Duration FILE_LIMIT = Duration.ofSeconds(10);
+  private static final Duration FILE_TIMEOUT = Duration.ofSeconds(10);
 
-  /** How long a server that cannot be asked is given to refuse its files. */
-  private static final Duration REFUSAL_LIMIT = Duration.ofSeconds(2);
+  /** How long to wait for a server to reject its files, if it cannot be queried. */
+  private static final Duration REJECTION_TIMEOUT = Duration.ofSeconds(2);
 
-  /** The least time for which a node runs between the copy of a file and its return. */
-  private static final Duration AGE = Duration.ofMillis(1500);
+  /** The minimum time that a node runs between copying a file and reverting it. */
+  private static final Duration COPY_AGE_MIN = Duration.ofMillis(1500);
 
   private final Cluster cluster;
-  private final Map<String, DamagedFile> originals = new HashMap<>();
+  private final Map<String, DamagedFile> damageByNode = new HashMap<>();
 
   /** The nodes to heal, also those that turned out to have no file to corrupt. */
-  private final Set<String> touched = new HashSet<>();
+  private final Set<String> nodesToHeal = new HashSet<>();
 
   private final Set<String> withDamagedData = new HashSet<>();
 
@@ -54,47 +54,49 @@ final class FileCorruptor {
     return withDamagedData.contains(node);
   }
 
-  Injected inject(Node node, NodeChange how) throws FaultNotInjected {
-    touched.add(node.name());
+  Injected inject(Node node, NodeChange change) throws FaultNotInjected {
+    nodesToHeal.add(node.name());
     if (node.state() == Node.State.LOST) {
       throw new FaultNotApplicableException(node.name() + " is down for good");
     }
-    if (how instanceof NodeChange.Corruption drawn
-        && !cluster.await(FILE_LIMIT, () -> has(node, drawn.kind().file()))) {
-      throw nothing(node, drawn.kind());
+    if (change instanceof NodeChange.Corruption drawn
+        && !cluster.await(FILE_TIMEOUT, () -> hasFile(node, drawn.kind().file()))) {
+      throw noFileError(node, drawn.kind());
     }
     node.mayEnd(true);
     node.kill();
-    if (how instanceof NodeChange.Corruption drawn && drawn.kind().reverts()) {
-      return restarted(node, how, reverted(node, drawn));
+    if (change instanceof NodeChange.Corruption drawn && drawn.kind().reverts()) {
+      return restartDamaged(node, change, revertFile(node, drawn));
     }
     StoredFiles files = node.files();
-    NodeChange exactly =
-        how instanceof NodeChange.Corruption(FileCorruption kind, long seed)
-            ? exactly(node, files, kind, new Seed(seed))
-            : how;
-    return restarted(node, exactly, DamagedFile.of(node, files, exactly));
+    NodeChange exactChange =
+        change instanceof NodeChange.Corruption(FileCorruption kind, long seed)
+            ? chooseDamage(node, files, kind, new Seed(seed))
+            : change;
+    return restartDamaged(node, exactChange, DamagedFile.damage(node, files, exactChange));
   }
 
   /**
    * Copies the files of a node that is down, lets it run until one of them has changed, and puts
    * the copy back: as from a backup, or on a disk that has acknowledged writes and dropped them.
    */
-  private DamagedFile reverted(Node node, NodeChange.Corruption how) throws FaultNotInjected {
-    StoredFiles.Kind kind = how.kind().file();
+  private DamagedFile revertFile(Node node, NodeChange.Corruption change) throws FaultNotInjected {
+    StoredFiles.Kind kind = change.kind().file();
     Map<String, byte[]> copies = new HashMap<>();
     for (String name : node.files().list(kind)) {
       copies.put(name, node.files().read(name));
     }
-    for (Duration time = AGE; time.compareTo(FILE_LIMIT) < 0; time = time.multipliedBy(2)) {
+    for (Duration time = COPY_AGE_MIN;
+        time.compareTo(FILE_TIMEOUT) < 0;
+        time = time.multipliedBy(2)) {
       node.start();
       cluster.await(time, () -> false);
       node.kill();
       StoredFiles files = node.files();
-      for (String name : new Seed(how.seed()).shuffle(files.list(kind))) {
+      for (String name : new Seed(change.seed()).shuffle(files.list(kind))) {
         byte[] older = copies.get(name);
         if (older != null && !Arrays.equals(older, files.read(name))) {
-          return DamagedFile.replaced(node, files, name, older);
+          return DamagedFile.revert(node, files, name, older);
         }
       }
     }
@@ -103,18 +105,19 @@ final class FileCorruptor {
         "%s has not changed a %s that it had".formatted(node.name(), kind.label()));
   }
 
-  private Injected restarted(Node node, NodeChange exactly, DamagedFile damaged)
+  private Injected restartDamaged(Node node, NodeChange exactChange, DamagedFile damaged)
       throws FaultNotInjected {
-    originals.put(node.name(), damaged);
-    boolean answers = runs(node);
+    damageByNode.put(node.name(), damaged);
+    boolean isRunning = tryStart(node);
     String state =
-        answers
+        isRunning
             ? "the node is running"
             : "the node is not running; last output: " + node.lastWords();
-    return new Injected(exactly, List.of(node.name() + ": " + damaged.evidence() + "; " + state));
+    return new Injected(
+        exactChange, List.of(node.name() + ": " + damaged.evidence() + "; " + state));
   }
 
-  private static boolean has(Node node, StoredFiles.Kind kind) {
+  private static boolean hasFile(Node node, StoredFiles.Kind kind) {
     try {
       return node.hasFile(kind);
     } catch (FaultNotInjected e) {
@@ -122,7 +125,7 @@ final class FileCorruptor {
     }
   }
 
-  private static FaultNotApplicableException nothing(Node node, FileCorruption corruption) {
+  private static FaultNotApplicableException noFileError(Node node, FileCorruption corruption) {
     return new FaultNotApplicableException(
         node.name() + " has no " + corruption.file().label() + " to corrupt");
   }
@@ -131,32 +134,37 @@ final class FileCorruptor {
    * Starts the node and returns whether it responds; it may exit at once, or after it has read the
    * file.
    */
-  private boolean runs(Node node) throws FaultNotInjected {
+  private boolean tryStart(Node node) throws FaultNotInjected {
     try {
       node.start();
     } catch (FaultNotInjected e) {
-      if (canBeAsked(node) && !isGone(node)) {
+      if (reportsReadiness(node) && !isGone(node)) {
         throw e;
       }
       if (!isGone(node)) {
-        node.kill(); // it refuses by never becoming ready
+        node.kill(); // the server rejects the file by never becoming ready
       }
       return false;
     }
-    return canBeAsked(node) ? NodeReadinessWait.awaitResponse(cluster, node) : !isGone(node);
+    return reportsReadiness(node) ? NodeReadinessWait.awaitResponse(cluster, node) : !isGone(node);
   }
 
-  /** Not part of the injection, so that the next fault can follow before the node has caught up. */
-  private boolean refuses(Node node) {
-    return canBeAsked(node) ? isGone(node) : cluster.await(REFUSAL_LIMIT, () -> isGone(node));
+  /**
+   * Whether the node exits on the damaged file. This wait is not part of the injection, so that the
+   * next fault can follow before the node has caught up.
+   */
+  private boolean awaitRejection(Node node) {
+    return reportsReadiness(node)
+        ? isGone(node)
+        : cluster.await(REJECTION_TIMEOUT, () -> isGone(node));
   }
 
-  private static NodeChange exactly(
+  private static NodeChange chooseDamage(
       Node node, StoredFiles files, FileCorruption corruption, Seed seed) throws FaultNotInjected {
     Optional<NodeChange> damage = DamagedFile.choose(files, corruption, seed);
     if (damage.isEmpty()) {
       node.start();
-      throw nothing(node, corruption);
+      throw noFileError(node, corruption);
     }
     return damage.get();
   }
@@ -164,49 +172,49 @@ final class FileCorruptor {
   /**
    * Restores the original bytes, unless the server has handled the corrupted file itself.
    *
-   * @return how the node was healed; empty if its {@link Saboteur} has to tell that
+   * @return how the node was healed; empty if the evidence must come from its {@link Saboteur}
    */
   Optional<String> heal(Node node) throws FaultNotInjected {
-    DamagedFile original = originals.remove(node.name());
-    boolean isGone = original != null && refuses(node);
-    boolean isRestored = original != null && isGone && original.restore(node.files());
-    if (canBeAsked(node) || !touched.remove(node.name())) {
+    DamagedFile damagedFile = damageByNode.remove(node.name());
+    boolean isGone = damagedFile != null && awaitRejection(node);
+    boolean isRestored = damagedFile != null && isGone && damagedFile.restore(node.files());
+    if (reportsReadiness(node) || !nodesToHeal.remove(node.name())) {
       return Optional.empty();
     }
     if (node.state() == Node.State.LOST) {
       return Optional.of("the node is down for good");
     }
-    if (original == null || isRestored) {
+    if (damagedFile == null || isRestored) {
       node.start();
       node.mayEnd(false);
       return Optional.of(
           isRestored ? "the file was restored, and the node started" : "no file was damaged");
     }
-    // A server that has taken in damaged data is right to stop whenever it notices that.
+    // A server that has loaded damaged data is right to stop whenever it notices the damage.
     withDamagedData.add(node.name());
     if (!isGone) {
       return Optional.of(
-          original.isFlippedBit() && restoreWhileRunning(node, original)
+          damagedFile.isFlippedBit() && restoreWhileRunning(node, damagedFile)
               ? "the node kept running; the bit was restored"
               : "the node kept running with what it has made of the file");
     }
-    if (runs(node) && !refuses(node)) {
+    if (tryStart(node) && !awaitRejection(node)) {
       return Optional.of("the node has changed the file, and started with it");
     }
-    String lastWords = node.lastWords();
+    String lastOutput = node.lastWords();
     node.killForGood();
-    return Optional.of("the node has changed the file, refuses it, and stays down: " + lastWords);
+    return Optional.of("the node has changed the file, refuses it, and stays down: " + lastOutput);
   }
 
   /** Pauses the server, so that it cannot write the sector between comparing and restoring. */
-  private static boolean restoreWhileRunning(Node node, DamagedFile original)
+  private static boolean restoreWhileRunning(Node node, DamagedFile damagedFile)
       throws FaultNotInjected {
     if (node.state() != Node.State.RUNNING) {
-      return original.restore(node.files());
+      return damagedFile.restore(node.files());
     }
     node.pause();
     try {
-      return original.restore(node.files());
+      return damagedFile.restore(node.files());
     } finally {
       node.resume();
     }

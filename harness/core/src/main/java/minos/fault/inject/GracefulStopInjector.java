@@ -22,18 +22,18 @@ final class GracefulStopInjector implements TargetedFaultInjector {
   }
 
   @Override
-  public FaultOutcome repeat(FaultType type, FaultValue value, ActiveFaults active) {
+  public FaultOutcome injectResolved(FaultType type, FaultValue value, ActiveFaults active) {
     if (failure.isEmpty()) {
-      FaultOutcome stopped = processes.repeat(type, value, active);
-      if (stopped.isWhole()) {
+      FaultOutcome stopped = processes.injectResolved(type, value, active);
+      if (stopped.isSuccess()) {
         return stopped;
       }
       failure = Optional.of(stopped.errors().getFirst());
     }
     String why = "Minos sent SIGKILL, since a stop has failed: " + failure.orElseThrow();
     return processes
-        .repeat(BuiltInFaultType.KILL, value, active)
+        .injectResolved(BuiltInFaultType.KILL, value, active)
         .withNotes(List.of(why))
-        .with(FaultExposure.harmless(why));
+        .with(FaultExposure.ineffective(why));
   }
 }

@@ -21,14 +21,14 @@ import minos.generate.Seed;
 final class MembershipChangeInjector implements TargetedFaultInjector {
 
   private final Cluster cluster;
-  private final MembershipChangeRequester requests;
+  private final MembershipChangeRequester requester;
   private final DataLossLimit limit;
-  private boolean changed;
+  private boolean needsHealing;
 
   MembershipChangeInjector(
-      Cluster cluster, MembershipChangeRequester requests, DataLossLimit limit) {
+      Cluster cluster, MembershipChangeRequester requester, DataLossLimit limit) {
     this.cluster = cluster;
-    this.requests = requests;
+    this.requester = requester;
     this.limit = limit;
   }
 
@@ -37,31 +37,31 @@ final class MembershipChangeInjector implements TargetedFaultInjector {
       throws FaultNotInjected {
     NodeChange change = type.drawChange(seed);
     if (change == Plain.JOIN) {
-      return requests.members().spares().stream()
+      return requester.members().spares().stream()
           .findFirst()
-          .map(spare -> ask(Map.of(spare, change)))
+          .map(spare -> requestChanges(Map.of(spare, change)))
           .orElseGet(() -> FaultOutcome.notApplicable("all spare nodes have joined"));
     }
     Map<String, NodeChange> value = new TreeMap<>();
     (change == Plain.TRANSFER ? nodes : limit.allowRemoval(nodes))
         .forEach(node -> value.put(node, change));
-    return ask(value);
+    return requestChanges(value);
   }
 
   @Override
-  public FaultOutcome repeat(FaultType type, FaultValue value, ActiveFaults active) {
-    return ask(value.changes());
+  public FaultOutcome injectResolved(FaultType type, FaultValue value, ActiveFaults active) {
+    return requestChanges(value.changes());
   }
 
-  private FaultOutcome ask(Map<String, NodeChange> value) {
-    changed = true;
+  private FaultOutcome requestChanges(Map<String, NodeChange> value) {
+    needsHealing = true;
     try {
-      List<String> evidence = new ArrayList<>(requests.members().ask(wishes(value)));
+      List<String> evidence = new ArrayList<>(requester.members().ask(changeRequests(value)));
       List<String> demoted = demoted(value);
       if (!demoted.isEmpty()) {
-        evidence.addAll(requests.members().ask(List.of(new Wish.Learn(demoted))));
+        evidence.addAll(requester.members().ask(List.of(new Wish.Learn(demoted))));
       }
-      Optional<String> voters = requests.votersInWords();
+      Optional<String> voters = requester.describeVoters();
       if (voters.isEmpty()) {
         evidence.add("not applicable: no leader responded");
         return FaultOutcome.notApplicable(evidence);
@@ -69,7 +69,8 @@ final class MembershipChangeInjector implements TargetedFaultInjector {
       evidence.add(voters.get() + " according to the leader");
       return new FaultOutcome(new FaultValue.Changes(value), evidence, List.of());
     } catch (FaultNotInjected e) {
-      // A store may refuse a transfer, as to a node that is cut off, and its members stay the same.
+      // A store may refuse a transfer, for example to a partitioned node; the membership is then
+      // unchanged.
       return value.containsValue(Plain.TRANSFER)
           ? FaultOutcome.notApplicable(String.valueOf(e.getMessage()))
           : FaultOutcome.failed(new FaultValue.Changes(value), e);
@@ -80,56 +81,56 @@ final class MembershipChangeInjector implements TargetedFaultInjector {
    * Lists the membership changes to request; a single change removes all nodes that are to be
    * demoted, so that several voters change at once.
    */
-  private static List<Wish> wishes(Map<String, NodeChange> value) {
-    List<Wish> wishes = new ArrayList<>();
+  private static List<Wish> changeRequests(Map<String, NodeChange> value) {
+    List<Wish> changeRequests = new ArrayList<>();
     if (!demoted(value).isEmpty()) {
-      wishes.add(new Wish.Remove(demoted(value)));
+      changeRequests.add(new Wish.Remove(demoted(value)));
     }
-    value.forEach((node, change) -> alone(node, change).forEach(wishes::add));
-    return wishes;
+    value.forEach((node, change) -> requestsForNode(node, change).forEach(changeRequests::add));
+    return changeRequests;
   }
 
   private static List<String> demoted(Map<String, NodeChange> value) {
     return value.keySet().stream().filter(node -> Plain.DEMOTE.equals(value.get(node))).toList();
   }
 
-  private static Stream<Wish> alone(String node, NodeChange change) {
+  private static Stream<Wish> requestsForNode(String node, NodeChange change) {
     return switch (change) {
       case Plain.DEMOTE -> Stream.empty(); // removed together
       case Plain.REMOVE -> Stream.of(new Wish.Remove(List.of(node)));
       case Plain.REPLACE -> Stream.of(new Wish.Remove(List.of(node)), new Wish.Add(node));
       case Plain.JOIN -> Stream.of(new Wish.Add(node));
       case Plain.TRANSFER -> Stream.of(new Wish.Transfer(node));
-      default -> throw change.refusal();
+      default -> throw change.unsupportedError();
     };
   }
 
   /**
    * Makes all nodes members again.
    *
-   * @param away nodes that stay removed
+   * @param stillRemoved nodes that stay removed
    */
-  FaultOutcome heal(Set<String> away) {
-    return changed
-        ? FaultOutcome.of(null, away, this::readmitAllBut)
+  FaultOutcome heal(Set<String> stillRemoved) {
+    return needsHealing
+        ? FaultOutcome.attempt(null, stillRemoved, this::readmitAllBut)
         : FaultOutcome.healed(List.of());
   }
 
-  private List<String> readmitAllBut(Set<String> away) throws FaultNotInjected {
+  private List<String> readmitAllBut(Set<String> stillRemoved) throws FaultNotInjected {
     List<String> all =
-        requests.members().expected(cluster.nodes().stream().map(Node::name).toList()).stream()
-            .filter(node -> !away.contains(node))
+        requester.members().expected(cluster.nodes().stream().map(Node::name).toList()).stream()
+            .filter(node -> !stillRemoved.contains(node))
             .sorted()
             .toList();
-    String seen = "";
+    String evidence = "";
     for (String node : all) {
-      seen = requests.requestUntil(new Wish.Add(node), voters -> voters.contains(node));
+      evidence = requester.requestUntil(new Wish.Add(node), voters -> voters.contains(node));
     }
-    requests.requestUntil(new Wish.Add(all.getFirst()), voters -> List.copyOf(voters).equals(all));
-    changed = !away.isEmpty();
-    if (away.isEmpty()) {
-      limit.allRejoined();
+    requester.requestUntil(new Wish.Add(all.getFirst()), voters -> List.copyOf(voters).equals(all));
+    needsHealing = !stillRemoved.isEmpty();
+    if (stillRemoved.isEmpty()) {
+      limit.markAllRejoined();
     }
-    return List.of(seen);
+    return List.of(evidence);
   }
 }

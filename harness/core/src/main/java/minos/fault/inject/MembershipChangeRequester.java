@@ -11,7 +11,7 @@ import minos.cluster.Members.Wish;
 
 /** Requests membership changes until the voters are as required. */
 record MembershipChangeRequester(Cluster cluster) {
-  private static final int TRIES = 4;
+  private static final int ATTEMPTS_MAX = 4;
 
   Members members() throws FaultNotInjected {
     return cluster
@@ -20,9 +20,9 @@ record MembershipChangeRequester(Cluster cluster) {
   }
 
   /** Describes the current voters; empty if no leader answers even after several requests. */
-  Optional<String> votersInWords() throws FaultNotInjected {
+  Optional<String> describeVoters() throws FaultNotInjected {
     Members members = members();
-    for (int i = 0; i < TRIES; i++) {
+    for (int i = 0; i < ATTEMPTS_MAX; i++) {
       try {
         return Optional.of("voters " + members.voters());
       } catch (FaultNotInjected e) {
@@ -33,25 +33,29 @@ record MembershipChangeRequester(Cluster cluster) {
   }
 
   /**
-   * @return the voters then, in words
-   * @throws FaultNotInjected if they are never reached
+   * Repeats a request until the voters satisfy a condition.
+   *
+   * @return a description of the resulting voters
+   * @throws FaultNotInjected if the condition is not met after several attempts
    */
-  String requestUntil(Wish wish, Predicate<SortedSet<String>> reached) throws FaultNotInjected {
-    FaultNotInjected last = new FaultNotInjected("no server was asked to change the membership");
-    for (int i = 0; i < TRIES; i++) {
+  String requestUntil(Wish request, Predicate<SortedSet<String>> condition)
+      throws FaultNotInjected {
+    FaultNotInjected lastFailure =
+        new FaultNotInjected("no server was asked to change the membership");
+    for (int i = 0; i < ATTEMPTS_MAX; i++) {
       try {
         SortedSet<String> voters = members().voters();
-        if (reached.test(voters)) {
+        if (condition.test(voters)) {
           return "voters " + voters;
         }
-        last = new FaultNotInjected(String.join("; ", members().ask(List.of(wish))));
+        lastFailure = new FaultNotInjected(String.join("; ", members().ask(List.of(request))));
       } catch (FaultNotInjected e) {
-        last = e;
+        lastFailure = e;
       }
     }
-    if (reached.test(members().voters())) {
+    if (condition.test(members().voters())) {
       return "voters " + members().voters();
     }
-    throw last;
+    throw lastFailure;
   }
 }

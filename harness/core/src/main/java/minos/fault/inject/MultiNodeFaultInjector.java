@@ -27,7 +27,7 @@ final class MultiNodeFaultInjector implements TargetedFaultInjector {
   private final Set<String> affected = new TreeSet<>();
 
   /** The wiped nodes that are healed only after they have been readmitted. */
-  private final Set<String> delayed = new TreeSet<>();
+  private final Set<String> pendingHeals = new TreeSet<>();
 
   MultiNodeFaultInjector(Cluster cluster, SingleNodeFaultInjector injector, DataLossLimit limit) {
     this.cluster = cluster;
@@ -37,66 +37,67 @@ final class MultiNodeFaultInjector implements TargetedFaultInjector {
 
   @Override
   public FaultOutcome inject(FaultType type, List<String> nodes, ActiveFaults active, Seed seed) {
-    Map<String, NodeChange> amounts = new LinkedHashMap<>();
+    Map<String, NodeChange> changes = new LinkedHashMap<>();
     for (String node : type.losesData() ? limit.allowLoss(nodes) : nodes) {
-      amounts.put(node, type.drawChange(seed.child("how").child(node)));
+      changes.put(node, type.drawChange(seed.child("how").child(node)));
     }
-    return inject(amounts);
+    return inject(changes);
   }
 
   @Override
-  public FaultOutcome repeat(FaultType type, FaultValue value, ActiveFaults active) {
+  public FaultOutcome injectResolved(FaultType type, FaultValue value, ActiveFaults active) {
     return inject(value.changes());
   }
 
-  private FaultOutcome inject(Map<String, NodeChange> amounts) {
+  private FaultOutcome inject(Map<String, NodeChange> changes) {
     SortedMap<String, NodeChange> value = new TreeMap<>();
     List<String> evidence = new ArrayList<>();
     List<String> errors = new ArrayList<>();
-    List<String> spared = new ArrayList<>();
+    List<String> skipNotes = new ArrayList<>();
     FaultExposure exposure = FaultExposure.FULL;
     for (Node node : cluster.nodes()) {
-      NodeChange how = amounts.get(node.name());
-      if (how != null) {
+      NodeChange change = changes.get(node.name());
+      if (change != null) {
         affected.add(node.name());
-        delayed.remove(node.name()); // healed together with this fault
+        pendingHeals.remove(node.name()); // healed together with this fault
         try {
-          SingleNodeFaultInjector.Injected done = injector.inject(node, how);
-          value.put(node.name(), done.how());
-          evidence.addAll(done.evidence());
-          exposure = done.exposure().missed().isPresent() ? done.exposure() : exposure;
+          SingleNodeFaultInjector.Injected injected = injector.inject(node, change);
+          value.put(node.name(), injected.change());
+          evidence.addAll(injected.evidence());
+          exposure =
+              injected.exposure().ineffectiveReason().isPresent() ? injected.exposure() : exposure;
         } catch (FaultNotApplicableException e) {
-          spared.add("not applicable: " + e.getMessage());
+          skipNotes.add("not applicable: " + e.getMessage());
         } catch (FaultNotInjected | IllegalArgumentException e) {
           errors.add(FaultOutcome.error(e));
         }
       }
     }
-    return value.isEmpty() && errors.isEmpty() && !spared.isEmpty()
-        ? FaultOutcome.notApplicable(spared)
+    return value.isEmpty() && errors.isEmpty() && !skipNotes.isEmpty()
+        ? FaultOutcome.notApplicable(skipNotes)
         : new FaultOutcome(
-                new FaultValue.Changes(value.isEmpty() ? amounts : value), evidence, errors)
+                new FaultValue.Changes(value.isEmpty() ? changes : value), evidence, errors)
             .with(exposure)
-            .withNotes(spared);
+            .withNotes(skipNotes);
   }
 
   /**
    * Heals the nodes that have the fault, which may restart them.
    *
-   * @param still nodes that keep the fault
+   * @param stillFaulty nodes that keep the fault
    * @param wiped nodes that must not be started yet; they are healed by {@link #healDelayed}
    */
-  FaultOutcome heal(Set<String> still, Set<String> wiped) {
+  FaultOutcome heal(Set<String> stillFaulty, Set<String> wiped) {
     Set<String> healing = new TreeSet<>(affected);
-    healing.removeAll(still);
+    healing.removeAll(stillFaulty);
     List<String> evidence = new ArrayList<>();
     for (String node : wiped) {
       if (healing.remove(node)) {
-        delayed.add(node);
+        pendingHeals.add(node);
         evidence.add(node + ": healed later, because it has lost its disk and stays down");
       }
     }
-    Set<String> untouched = new TreeSet<>(still);
+    Set<String> untouched = new TreeSet<>(stillFaulty);
     untouched.addAll(wiped);
     return FaultOutcome.healed(evidence).and(healEach(healing, untouched));
   }
@@ -107,19 +108,19 @@ final class MultiNodeFaultInjector implements TargetedFaultInjector {
    * @param wiped nodes that still must not be started
    */
   FaultOutcome healDelayed(Set<String> wiped) {
-    Set<String> healing = new TreeSet<>(delayed);
+    Set<String> healing = new TreeSet<>(pendingHeals);
     healing.removeAll(wiped);
     return healEach(healing, wiped);
   }
 
   private FaultOutcome healEach(Set<String> nodes, Set<String> untouched) {
-    return FaultOutcome.ofEach(
+    return FaultOutcome.attemptOnNodes(
         cluster,
         nodes::contains,
         node -> {
           List<String> evidence = injector.heal(node, untouched);
           affected.remove(node.name());
-          delayed.remove(node.name());
+          pendingHeals.remove(node.name());
           return evidence;
         });
   }

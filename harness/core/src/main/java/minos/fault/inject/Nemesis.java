@@ -37,43 +37,45 @@ public final class Nemesis {
   private static final FaultOutcome TOO_EARLY =
       FaultOutcome.notApplicable("no client request has succeeded yet");
 
-  private static final long PATIENCE_NANOS = Duration.ofSeconds(15).toNanos();
-  private static final long PAUSE_NANOS = Duration.ofMillis(100).toNanos();
+  private static final long FIRST_SUCCESS_TIMEOUT_NANOS = Duration.ofSeconds(15).toNanos();
+  private static final long POLL_INTERVAL_NANOS = Duration.ofMillis(100).toNanos();
 
   private final Cluster cluster;
   private final FaultInjector injector;
 
   private final Time time;
-  private final Witness witness;
+  private final LoadProgress progress;
   private final ActiveFaultJournal journal;
   private final FaultLog log = new FaultLog();
   private Seed seed;
 
   /** The progress of the run, which the record of each fault includes. */
-  public interface Witness {
+  public interface LoadProgress {
     /** Nanoseconds since the run began. */
     long nanos();
 
     /** The number of client operations that have started. */
-    long begun();
+    long startedOps();
 
     /** The number of client operations that have completed. */
-    long ended();
+    long completedOps();
 
     /** The number of client operations that succeeded. */
-    long ok();
+    long okOps();
   }
 
   /**
+   * Creates the nemesis of a run.
+   *
    * @param journal receives every fault before it is injected
    */
   public Nemesis(
-      Cluster cluster, Time time, Witness witness, ActiveFaultJournal journal, Seed seed) {
+      Cluster cluster, Time time, LoadProgress progress, ActiveFaultJournal journal, Seed seed) {
     this.cluster = cluster;
     this.injector = new FaultInjector(cluster);
 
     this.time = time;
-    this.witness = witness;
+    this.progress = progress;
     this.journal = journal;
     this.seed = seed;
   }
@@ -87,8 +89,9 @@ public final class Nemesis {
   public void perform(FaultAction action, Consumer<Completion> done) {
     switch (action) {
       case FaultAction.Inject(Fault fault, Optional<FaultTrigger> trigger) ->
-          begin(fault, trigger, done);
-      case FaultAction.Heal(Family family, OptionalLong number) -> end(family, number, done);
+          startInjection(fault, trigger, done);
+      case FaultAction.Heal(Family family, OptionalLong number) ->
+          startHealing(family, number, done);
     }
   }
 
@@ -96,7 +99,7 @@ public final class Nemesis {
    * The number of nodes that an action may change one after the other; 1 if it changes all nodes at
    * once.
    */
-  public int turns(FaultAction action) {
+  public int sequentialSteps(FaultAction action) {
     return action.family().has(FamilyTrait.NODE_BY_NODE) ? cluster.roles().nodeCount() : 1;
   }
 
@@ -109,10 +112,7 @@ public final class Nemesis {
     };
   }
 
-  /**
-   * Gives up all actions that have not completed, so that later actions can heal the faults that
-   * these should have healed.
-   */
+  /** Abandons all incomplete actions, so that later actions can heal their faults. */
   public void abandonActions() {
     disarm();
     log.forgetHealings();
@@ -126,7 +126,7 @@ public final class Nemesis {
   /** The actions that heal all active faults; empty if there are none. */
   public List<FaultAction> healingActions() {
     return Arrays.stream(Family.values())
-        .filter(log::isInForce)
+        .filter(log::hasUnhealed)
         .<FaultAction>map(FaultAction.Heal::new)
         .toList();
   }
@@ -141,12 +141,12 @@ public final class Nemesis {
     List<String> errors = new ArrayList<>();
     abandonActions();
     for (Family family : Family.values()) {
-      if (log.isInForce(family)) {
-        FaultLog.Healing ended = log.beginHealing(family, OptionalLong.empty());
+      if (log.hasUnhealed(family)) {
+        FaultLog.Healing healing = log.beginHealing(family, OptionalLong.empty());
         FaultOutcome outcome =
             outcome(
-                Attempt.at(() -> injector.heal(family, log.activeExcept(ended), node -> false)));
-        note(family, ended, outcome);
+                Attempt.at(() -> injector.heal(family, log.activeExcept(healing), node -> false)));
+        recordHealing(family, healing, outcome);
         errors.addAll(outcome.errors());
       }
     }
@@ -154,13 +154,13 @@ public final class Nemesis {
   }
 
   /** The labels of the faults that are not yet proven to be healed. */
-  public List<String> inForce() {
-    return log.inForce();
+  public List<String> unhealedLabels() {
+    return log.unhealed();
   }
 
   /** Whether a fault of that family is not yet proven to be healed. */
-  public boolean isInForce(Family family) {
-    return log.isInForce(family);
+  public boolean hasUnhealed(Family family) {
+    return log.hasUnhealed(family);
   }
 
   /** All faults so far, in the order of their injection. */
@@ -168,65 +168,72 @@ public final class Nemesis {
     return log.records();
   }
 
-  private void begin(Fault fault, Optional<FaultTrigger> trigger, Consumer<Completion> done) {
+  private void startInjection(
+      Fault fault, Optional<FaultTrigger> trigger, Consumer<Completion> done) {
     if (fault.isArmed()) {
       injector.setDisarmed(false);
     }
-    journal.breaking(fault, witness.nanos());
-    int number = log.begin(fault, witness.nanos(), trigger);
-    Seed chance = seed;
+    journal.recordInjection(fault, progress.nanos());
+    int number = log.begin(fault, progress.nanos(), trigger);
+    Seed faultSeed = seed;
     seed = seed.next().child(fault.label());
-    whenDue(fault, witness.nanos() + PATIENCE_NANOS, () -> apply(fault, number, chance, done));
+    whenDue(
+        fault,
+        progress.nanos() + FIRST_SUCCESS_TIMEOUT_NANOS,
+        () -> apply(fault, number, faultSeed, done));
   }
 
   /**
    * Runs the task at once or, if the fault loses data, after the first successful request, but no
    * later than at the given time of the run.
    */
-  private void whenDue(Fault fault, long atLatestNanos, Runnable task) {
-    if (isTooEarly(fault) && witness.nanos() < atLatestNanos) {
-      Time.Timer ignored = time.after(PAUSE_NANOS, () -> whenDue(fault, atLatestNanos, task));
+  private void whenDue(Fault fault, long deadlineNanos, Runnable task) {
+    if (isTooEarly(fault) && progress.nanos() < deadlineNanos) {
+      Time.Timer ignored =
+          time.after(POLL_INTERVAL_NANOS, () -> whenDue(fault, deadlineNanos, task));
     } else {
       task.run();
     }
   }
 
   private boolean isTooEarly(Fault fault) {
-    return witness.ok() == 0 && fault.losesData();
+    return progress.okOps() == 0 && fault.losesData();
   }
 
-  private void apply(Fault fault, int number, Seed chance, Consumer<Completion> done) {
+  private void apply(Fault fault, int number, Seed faultSeed, Consumer<Completion> done) {
     boolean tooEarly = isTooEarly(fault);
-    ActiveFaults open = log.activeExcept(number);
+    ActiveFaults active = log.activeExcept(number);
     time.offload(
-        () -> tooEarly ? TOO_EARLY : unlessEmpty(inject(fault, open, chance)),
+        () -> tooEarly ? TOO_EARLY : rejectIfEmpty(inject(fault, active, faultSeed)),
         attempt -> {
-          FaultOutcome outcome = excused(fault, number, outcome(attempt));
-          log.applied(number, outcome, witness, cluster.roles());
+          FaultOutcome outcome = excuseIfDisturbed(fault, number, outcome(attempt));
+          log.recordInjection(number, outcome, progress, cluster.roles());
           done.accept(outcome.asCompletion());
         });
   }
 
-  /** The command of a description may rightly fail at a server that is down or catching up. */
-  private FaultOutcome excused(Fault fault, int number, FaultOutcome outcome) {
+  /**
+   * The command of a custom fault may legitimately fail on a server that is down or catching up.
+   */
+  private FaultOutcome excuseIfDisturbed(Fault fault, int number, FaultOutcome outcome) {
     FaultValue hit = outcome.value();
     if (fault.family() != Family.CUSTOM
-        || outcome.isWhole()
+        || outcome.isSuccess()
         || hit == null
         || !log.wasDisturbed(number, hit.nodes(), cluster.takeover().toNanos())) {
       return outcome;
     }
     String why = "it failed during or just after another fault: " + outcome.errors().getFirst();
-    return new FaultOutcome(hit, outcome.errors(), List.of()).with(FaultExposure.harmless(why));
+    return new FaultOutcome(hit, outcome.errors(), List.of()).with(FaultExposure.ineffective(why));
   }
 
   /**
-   * A fault that names no node has done nothing, whatever its evidence: a partition without links
-   * would be proven by the links that others have cut.
+   * A fault that names no node has done nothing, whatever its evidence: an empty partition would be
+   * proven by the links that other partitions have cut.
    */
-  private static FaultOutcome unlessEmpty(FaultOutcome outcome) {
+  private static FaultOutcome rejectIfEmpty(FaultOutcome outcome) {
     FaultValue hit = outcome.value();
-    return outcome.isWhole()
+    return outcome.isSuccess()
             && hit != null
             && hit.nodes().isEmpty()
             && !hit.equals(FaultValue.Nodes.NOBODY)
@@ -234,44 +241,45 @@ public final class Nemesis {
         : outcome;
   }
 
-  private FaultOutcome inject(Fault fault, ActiveFaults open, Seed chance) {
+  private FaultOutcome inject(Fault fault, ActiveFaults active, Seed faultSeed) {
     if (!fault.needsLeader()) {
-      return injector.inject(fault, open, chance);
+      return injector.inject(fault, active, faultSeed);
     }
     List<String> leaders = fault.role().map(cluster::primaries).orElseGet(cluster::primaries);
-    FaultOutcome outcome = injector.inject(fault, new ActiveFaults(open.all(), leaders), chance);
+    FaultOutcome outcome =
+        injector.inject(fault, new ActiveFaults(active.all(), leaders), faultSeed);
     FaultValue hit = outcome.value();
-    if (hit == null || hit.equals(FaultValue.Nodes.NOBODY) || !outcome.isWhole()) {
+    if (hit == null || hit.equals(FaultValue.Nodes.NOBODY) || !outcome.isSuccess()) {
       return outcome;
     }
     if (leaders.isEmpty()) {
       return outcome.with(FaultExposure.missingLeader("no leader was known"));
     }
-    boolean isSpared =
+    boolean missedLeader =
         fault.scope() == AutomaticTargetNodes.LEADER && !hit.nodes().contains(leaders.getFirst());
-    return isSpared
+    return missedLeader
         ? outcome.with(
             FaultExposure.missingLeader("the leader " + leaders.getFirst() + " could not be hit"))
         : outcome;
   }
 
-  private void end(Family family, OptionalLong number, Consumer<Completion> done) {
-    FaultLog.Healing ended = log.beginHealing(family, number);
-    ActiveFaults open = log.activeExcept(ended);
+  private void startHealing(Family family, OptionalLong number, Consumer<Completion> done) {
+    FaultLog.Healing healing = log.beginHealing(family, number);
+    ActiveFaults active = log.activeExcept(healing);
     Predicate<String> hitLater = log.hitLater();
     time.offload(
-        () -> injector.heal(family, open, hitLater),
+        () -> injector.heal(family, active, hitLater),
         attempt -> {
           FaultOutcome outcome = outcome(attempt);
-          note(family, ended, outcome);
+          recordHealing(family, healing, outcome);
           done.accept(outcome.asCompletion());
         });
   }
 
-  private void note(Family family, FaultLog.Healing ended, FaultOutcome outcome) {
-    log.healed(ended, outcome, witness);
-    if (outcome.isWhole() && !log.isInForce(family)) {
-      journal.healed(family, witness.nanos());
+  private void recordHealing(Family family, FaultLog.Healing healing, FaultOutcome outcome) {
+    log.recordHealing(healing, outcome, progress);
+    if (outcome.isSuccess() && !log.hasUnhealed(family)) {
+      journal.recordHealing(family, progress.nanos());
     }
   }
 

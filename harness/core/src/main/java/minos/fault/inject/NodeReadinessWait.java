@@ -9,12 +9,14 @@ import minos.cluster.Saboteur;
 
 /** Waits until a started node responds or has exited. */
 final class NodeReadinessWait {
-  private static final Duration LIMIT = Duration.ofSeconds(15);
+  private static final Duration RESPONSE_TIMEOUT = Duration.ofSeconds(15);
 
   private NodeReadinessWait() {}
 
   /**
-   * @throws FaultNotInjected if it does not respond
+   * Waits until the node responds, and returns its saboteur.
+   *
+   * @throws FaultNotInjected if the node does not respond
    */
   static Saboteur awaitSaboteur(Cluster cluster, Node node) throws FaultNotInjected {
     if (!awaitResponse(cluster, node)) {
@@ -29,16 +31,16 @@ final class NodeReadinessWait {
     boolean[] answered = {false};
     boolean ignored =
         cluster.await(
-            LIMIT,
+            RESPONSE_TIMEOUT,
             () -> {
-              answered[0] = answers(node);
+              answered[0] = isResponding(node);
               return answered[0] || isGone(node);
             });
     return answered[0];
   }
 
   /** Whether the server was built for tests, and can be asked whether it has started. */
-  static boolean canBeAsked(Node node) {
+  static boolean reportsReadiness(Node node) {
     try {
       return node.saboteur().isInsideServer();
     } catch (FaultNotInjected e) {
@@ -46,7 +48,7 @@ final class NodeReadinessWait {
     }
   }
 
-  private static boolean answers(Node node) {
+  private static boolean isResponding(Node node) {
     try {
       return !isGone(node) && node.saboteur().report().failed() >= 0;
     } catch (FaultNotInjected e) {

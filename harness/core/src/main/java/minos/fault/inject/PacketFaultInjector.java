@@ -14,19 +14,19 @@ import minos.generate.Seed;
 record PacketFaultInjector(Cluster cluster) implements TargetedFaultInjector {
   @Override
   public FaultOutcome inject(FaultType type, List<String> nodes, ActiveFaults active, Seed seed) {
-    long amount = type.drawTrouble(seed.child("amount"));
+    long amount = type.drawPacketFaultAmount(seed.child("amount"));
     Map<String, Long> amounts = new TreeMap<>();
     nodes.forEach(node -> amounts.put(node, amount));
-    return repeat(type, new FaultValue.Amounts(amounts), active);
+    return injectResolved(type, new FaultValue.Amounts(amounts), active);
   }
 
   @Override
-  public FaultOutcome repeat(FaultType type, FaultValue value, ActiveFaults active) {
-    Disturbance own = new Disturbance(type.trouble().orElseThrow(), value.amounts());
-    Disturbance all = active.disturbances().map(own::and).orElse(own);
-    return FaultOutcome.of(
-        new FaultValue.Amounts(own.amounts()),
-        all,
+  public FaultOutcome injectResolved(FaultType type, FaultValue value, ActiveFaults active) {
+    Disturbance added = new Disturbance(type.packetFault().orElseThrow(), value.amounts());
+    Disturbance combined = active.disturbances().map(added::and).orElse(added);
+    return FaultOutcome.attempt(
+        new FaultValue.Amounts(added.amounts()),
+        combined,
         it -> cluster.network().disturb(it).observations());
   }
 
@@ -35,11 +35,12 @@ record PacketFaultInjector(Cluster cluster) implements TargetedFaultInjector {
    * of those that remain active.
    */
   FaultOutcome heal(ActiveFaults active) {
-    Optional<Disturbance> left = active.disturbances();
-    return FaultOutcome.of(
+    Optional<Disturbance> remaining = active.disturbances();
+    return FaultOutcome.attempt(
         null,
         cluster.network(),
         network ->
-            (left.isPresent() ? network.disturb(left.get()) : network.calm()).observations());
+            (remaining.isPresent() ? network.disturb(remaining.get()) : network.calm())
+                .observations());
   }
 }

@@ -32,7 +32,7 @@ record PartitionInjector(Cluster cluster) implements TargetedFaultInjector {
   }
 
   @Override
-  public FaultOutcome repeat(FaultType type, FaultValue value, ActiveFaults active) {
+  public FaultOutcome injectResolved(FaultType type, FaultValue value, ActiveFaults active) {
     return drop(value.grudge().in(type.manner()), active);
   }
 
@@ -41,19 +41,21 @@ record PartitionInjector(Cluster cluster) implements TargetedFaultInjector {
    * those that remain active.
    */
   FaultOutcome heal(ActiveFaults active) {
-    Optional<Grudge> left = active.partitions();
-    return FaultOutcome.of(
+    Optional<Grudge> remaining = active.partitions();
+    return FaultOutcome.attempt(
         null,
         cluster.network(),
-        network -> (left.isPresent() ? network.drop(left.get()) : network.heal()).observations());
+        network ->
+            (remaining.isPresent() ? network.drop(remaining.get()) : network.heal())
+                .observations());
   }
 
   FaultOutcome drop(Grudge grudge, ActiveFaults active) {
-    Grudge all = active.partitions().map(grudge::and).orElse(grudge);
-    return FaultOutcome.of(new FaultValue.CutLinks(grudge), all, this::prove);
+    Grudge combined = active.partitions().map(grudge::and).orElse(grudge);
+    return FaultOutcome.attempt(new FaultValue.CutLinks(grudge), combined, this::dropAndProve);
   }
 
-  private List<String> prove(Grudge grudge) throws FaultNotInjected {
+  private List<String> dropAndProve(Grudge grudge) throws FaultNotInjected {
     List<String> observed = cluster.network().drop(grudge).observations();
     if (observed.isEmpty()) {
       throw new FaultNotInjected("no effect of the partition was observed");

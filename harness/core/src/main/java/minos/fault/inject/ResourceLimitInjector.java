@@ -14,37 +14,38 @@ import minos.fault.NodeChange;
 /** Limits the CPU or memory of a node. */
 final class ResourceLimitInjector implements SingleNodeFaultInjector {
   @Override
-  public Injected inject(Node node, NodeChange how) throws FaultNotInjected {
+  public Injected inject(Node node, NodeChange change) throws FaultNotInjected {
     Evidence evidence;
-    if (how instanceof NodeChange.CpuLimit(BigDecimal share)) {
+    if (change instanceof NodeChange.CpuLimit(BigDecimal share)) {
       evidence = node.resources().limitCpu(share.doubleValue());
-    } else if (how instanceof NodeChange.MemoryLimit(long bytes)) {
+    } else if (change instanceof NodeChange.MemoryLimit(long bytes)) {
       node.mayEnd(true); // the kernel kills a process that needs more
       evidence = node.resources().limitMemory(bytes);
     } else {
-      throw how.refusal();
+      throw change.unsupportedError();
     }
-    return new Injected(how, SingleNodeFaultInjector.named(node, evidence));
+    return new Injected(change, SingleNodeFaultInjector.prefixWithNode(node, evidence));
   }
 
   @Override
-  public List<String> heal(Node node, Set<String> still) throws FaultNotInjected {
-    List<String> seen = free(node);
+  public List<String> heal(Node node, Set<String> stillFaulty) throws FaultNotInjected {
+    List<String> observations = removeLimits(node);
     if (node.state() == State.GONE) {
-      // Only without the limit, which might kill it again at once.
+      // Restart only after lifting the limit, which might kill the node again at once.
       node.start();
-      seen = free(node);
+      observations = removeLimits(node);
     }
     node.mayEnd(false);
-    return seen;
+    return observations;
   }
 
-  private static List<String> free(Node node) throws FaultNotInjected {
+  private static List<String> removeLimits(Node node) throws FaultNotInjected {
     Resources resources = node.resources();
-    List<String> seen = new ArrayList<>(SingleNodeFaultInjector.named(node, resources.limitCpu(1)));
+    List<String> observations =
+        new ArrayList<>(SingleNodeFaultInjector.prefixWithNode(node, resources.limitCpu(1)));
     if (resources.limitsMemory()) {
-      seen.addAll(resources.limitMemory(-1).observations());
+      observations.addAll(resources.limitMemory(-1).observations());
     }
-    return seen;
+    return observations;
   }
 }

@@ -13,35 +13,35 @@ interface SingleNodeFaultInjector {
   /**
    * Injects the fault.
    *
-   * @param how as drawn, or as it was applied in an earlier run
-   * @throws FaultNotInjected if it provably did not take effect
+   * @param change the change, newly drawn or from an earlier run
+   * @throws FaultNotInjected if the fault provably did not take effect
    */
-  Injected inject(Node node, NodeChange how) throws FaultNotInjected;
+  Injected inject(Node node, NodeChange change) throws FaultNotInjected;
 
   /**
    * Heals the fault. Idempotent.
    *
-   * @param still other nodes that keep such a fault, or that must stay down
+   * @param stillFaulty other nodes that keep such a fault, or that must stay down
    * @return evidence that it is healed
    */
-  List<String> heal(Node node, Set<String> still) throws FaultNotInjected;
+  List<String> heal(Node node, Set<String> stillFaulty) throws FaultNotInjected;
 
   /**
    * What was done to a node.
    *
-   * @param how exactly enough to repeat it
-   * @param evidence what was seen
+   * @param change the change, precise enough to repeat it
+   * @param evidence what was observed
    */
-  record Injected(NodeChange how, List<String> evidence, FaultExposure exposure) {
-    Injected(NodeChange how, List<String> evidence) {
-      this(how, evidence, FaultExposure.FULL);
+  record Injected(NodeChange change, List<String> evidence, FaultExposure exposure) {
+    Injected(NodeChange change, List<String> evidence) {
+      this(change, evidence, FaultExposure.FULL);
     }
   }
 
   /** The lines of evidence, each beginning with the name of its node. */
-  static List<String> named(Node node, Evidence evidence) {
+  static List<String> prefixWithNode(Node node, Evidence evidence) {
     return evidence.observations().stream()
-        .map(seen -> seen.startsWith(node.name()) ? seen : node.name() + ": " + seen)
+        .map(line -> line.startsWith(node.name()) ? line : node.name() + ": " + line)
         .toList();
   }
 }

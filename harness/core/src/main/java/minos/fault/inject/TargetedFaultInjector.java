@@ -16,9 +16,9 @@ interface TargetedFaultInjector {
    */
   default FaultOutcome inject(FaultType type, List<String> nodes, ActiveFaults active, Seed seed)
       throws FaultNotInjected {
-    return repeat(type, new FaultValue.Nodes(nodes), active);
+    return injectResolved(type, new FaultValue.Nodes(nodes), active);
   }
 
-  /** Injects a fault exactly, such as one of an earlier run. */
-  FaultOutcome repeat(FaultType type, FaultValue value, ActiveFaults active);
+  /** Injects a fault whose nodes and amounts are already chosen, for example by an earlier run. */
+  FaultOutcome injectResolved(FaultType type, FaultValue value, ActiveFaults active);
 }

@@ -24,7 +24,7 @@ final class UpgradeInjector implements TargetedFaultInjector {
   private final Cluster cluster;
 
   /** The version that each upgraded node had before. */
-  private final Map<String, String> former = new TreeMap<>();
+  private final Map<String, String> previousVersions = new TreeMap<>();
 
   UpgradeInjector(Cluster cluster) {
     this.cluster = cluster;
@@ -36,50 +36,50 @@ final class UpgradeInjector implements TargetedFaultInjector {
     NodeVersions versions = versions();
     Map<String, NodeChange> upgrades = new TreeMap<>();
     for (String node : nodes) {
-      String before = versions.of(node);
-      int next = versions.names().indexOf(before) + 1;
+      String previousVersion = versions.of(node);
+      int next = versions.names().indexOf(previousVersion) + 1;
       // Nodes that already run the last version are omitted.
       if (next < versions.names().size()) {
-        upgrades.put(node, new NodeChange.Upgrade(before, versions.names().get(next)));
+        upgrades.put(node, new NodeChange.Upgrade(previousVersion, versions.names().get(next)));
       }
     }
     return upgrades.isEmpty()
         ? FaultOutcome.notApplicable("the chosen nodes have no later version")
-        : repeat(type, new FaultValue.Changes(upgrades), active);
+        : injectResolved(type, new FaultValue.Changes(upgrades), active);
   }
 
   @Override
-  public FaultOutcome repeat(FaultType type, FaultValue value, ActiveFaults active) {
+  public FaultOutcome injectResolved(FaultType type, FaultValue value, ActiveFaults active) {
     Map<String, NodeChange> upgrades = value.changes();
-    Map<String, NodeChange> done = new TreeMap<>();
+    Map<String, NodeChange> attempted = new TreeMap<>();
     List<String> evidence = new ArrayList<>();
     for (Node node : cluster.nodes()) {
       NodeChange upgrade = upgrades.get(node.name());
       if (upgrade != null) {
-        done.put(node.name(), upgrade);
+        attempted.put(node.name(), upgrade);
         try {
           if (!(upgrade instanceof NodeChange.Upgrade(String from, String version))) {
-            throw upgrade.refusal();
+            throw upgrade.unsupportedError();
           }
-          former.put(node.name(), versions().of(node.name()));
+          previousVersions.put(node.name(), versions().of(node.name()));
           evidence.add(restart(node, version));
         } catch (FaultNotInjected e) {
           return new FaultOutcome(
-              new FaultValue.Changes(done), evidence, List.of(FaultOutcome.error(e)));
+              new FaultValue.Changes(attempted), evidence, List.of(FaultOutcome.error(e)));
         }
       }
     }
-    return new FaultOutcome(new FaultValue.Changes(done), evidence, List.of());
+    return new FaultOutcome(new FaultValue.Changes(attempted), evidence, List.of());
   }
 
   private String restart(Node node, String version) throws FaultNotInjected {
-    String before = versions().of(node.name());
-    String killed = stop(node);
+    String previousVersion = versions().of(node.name());
+    String killNote = stop(node);
     versions().choose(node.name(), version);
     node.start();
     versions().awaitService(node);
     return "%s: runs %s (%s), ran %s before%s"
-        .formatted(node.name(), version, node.program(), before, killed);
+        .formatted(node.name(), version, node.program(), previousVersion, killNote);
   }
 
   /**
@@ -102,17 +102,19 @@ final class UpgradeInjector implements TargetedFaultInjector {
    * @param active faults that stay active
    */
   FaultOutcome heal(ActiveFaults active) {
-    return FaultOutcome.ofEach(
+    return FaultOutcome.attemptOnNodes(
         cluster,
-        name -> former.containsKey(name) && !active.nodes(Family.UPGRADE).contains(name),
+        name -> previousVersions.containsKey(name) && !active.nodes(Family.UPGRADE).contains(name),
         node -> {
-          String evidence = heal(node, Objects.requireNonNull(former.get(node.name())), active);
-          former.remove(node.name());
+          String evidence =
+              heal(node, Objects.requireNonNull(previousVersions.get(node.name())), active);
+          previousVersions.remove(node.name());
           return List.of(evidence);
         });
   }
 
-  private String heal(Node node, String before, ActiveFaults active) throws FaultNotInjected {
+  private String heal(Node node, String previousVersion, ActiveFaults active)
+      throws FaultNotInjected {
     NodeVersions versions = versions();
     if (active.nodes(Family.PAUSE).contains(node.name())) {
       throw new FaultNotInjected(node.name() + " is paused and cannot be restarted");
@@ -120,10 +122,10 @@ final class UpgradeInjector implements TargetedFaultInjector {
     boolean staysDown =
         active.nodes(Family.KILL).contains(node.name()) || active.wiped().contains(node.name());
     if (versions.canDowngrade() && !staysDown) {
-      return restart(node, before);
+      return restart(node, previousVersion);
     }
     if (versions.canDowngrade()) {
-      versions.choose(node.name(), before);
+      versions.choose(node.name(), previousVersion);
     } else if (!staysDown) {
       node.start();
       versions.awaitService(node);

@@ -11,39 +11,40 @@ import minos.fault.NodeChange;
  * Deletes all files of a node. It has lost its votes and its log, so it rejoins as a new member:
  * the old member is removed, then the node is added.
  */
-record WipeInjector(MembershipChangeRequester requests) implements SingleNodeFaultInjector {
+record WipeInjector(MembershipChangeRequester requester) implements SingleNodeFaultInjector {
 
   @Override
-  public Injected inject(Node node, NodeChange how) throws FaultNotInjected {
+  public Injected inject(Node node, NodeChange change) throws FaultNotInjected {
     node.kill();
     int files = node.files().wipe();
     if (files == 0) {
       throw new FaultNotApplicableException(node.name() + " has no files to wipe");
     }
-    if (how == NodeChange.Plain.WIPE_AND_RESTART) {
+    if (change == NodeChange.Plain.WIPE_AND_RESTART) {
       node.start();
     }
     return new Injected(
-        how, List.of("%s: %s, %d files wiped".formatted(node.name(), node.state(), files)));
+        change, List.of("%s: %s, %d files wiped".formatted(node.name(), node.state(), files)));
   }
 
   @Override
-  public List<String> heal(Node node, Set<String> still) throws FaultNotInjected {
-    if (requests.cluster().members().isEmpty()) {
+  public List<String> heal(Node node, Set<String> stillFaulty) throws FaultNotInjected {
+    if (requester.cluster().members().isEmpty()) {
       node.start(); // the store has promised that the node can return as it is
       return List.of(node.name() + ": " + node.state());
     }
-    Wish leave = new Wish.Remove(List.of(node.name()));
-    // Also if it has no vote: it may have been wiped again while it was still a learner.
-    List<String> ignored = requests.members().ask(List.of(leave));
-    requests.requestUntil(leave, voters -> !voters.contains(node.name()));
+    Wish removal = new Wish.Remove(List.of(node.name()));
+    // Remove the node even if it is not a voter: it may have been wiped again while it was still a
+    // learner.
+    List<String> ignored = requester.members().ask(List.of(removal));
+    requester.requestUntil(removal, voters -> !voters.contains(node.name()));
     node.kill();
-    if (requests.members().mustJoinBeforeStart()) {
-      requests.members().ask(List.of(new Wish.Add(node.name())));
+    if (requester.members().mustJoinBeforeStart()) {
+      requester.members().ask(List.of(new Wish.Add(node.name())));
     }
     node.start();
-    String seen =
-        requests.requestUntil(new Wish.Add(node.name()), voters -> voters.contains(node.name()));
-    return List.of(node.name() + ": " + node.state() + ", " + seen);
+    String evidence =
+        requester.requestUntil(new Wish.Add(node.name()), voters -> voters.contains(node.name()));
+    return List.of(node.name() + ": " + node.state() + ", " + evidence);
   }
 }

@@ -138,7 +138,7 @@ final class DenseRound {
   }
 
   private Side side() {
-    if (targets.roles().hit().size() > 1 && steps.chance(OTHER_ROLES)) {
+    if (targets.roles().faultTargets().size() > 1 && steps.chance(OTHER_ROLES)) {
       return Side.OTHER_ROLE;
     }
     return steps.chance(style.leaderMoves()) ? Side.LEADER : steps.draw().pick(OTHER_SIDES);

@@ -110,8 +110,8 @@ record DenseTargets(Roles roles, List<Fault> selected, StoreView view, Seed seed
 
   /** Hits all nodes, of all roles that faults may hit. */
   Fault all(FaultType type) {
-    return roles.hit().size() > 1
-        ? Fault.on(type, roles.nodes(NodeRole::isHit))
+    return roles.faultTargets().size() > 1
+        ? Fault.on(type, roles.nodes(NodeRole::isFaultTarget))
         : inMainRole(new Fault.OnNodes(type, AutomaticTargetNodes.ALL));
   }
 
@@ -130,13 +130,13 @@ record DenseTargets(Roles roles, List<Fault> selected, StoreView view, Seed seed
     if (!type.isBetweenNodes()) {
       return leader(type);
     }
-    List<String> others = roles.nodes(role -> role.isHit() && !role.equals(roles.main()));
+    List<String> others = roles.nodes(role -> role.isFaultTarget() && !role.equals(roles.main()));
     if (!others.isEmpty() && (followers().isEmpty() || seed.child("others").flip())) {
       // It still reaches its followers, but not those that may choose another leader.
       return partition(
           type,
           new ExplicitTargetNodes(List.of(leader())),
-          PartitionShape.islands(List.of(leader()), others));
+          PartitionShape.separateGroups(List.of(leader()), others));
     }
     return partition(
         type, NamedPartitionShape.ONE_WAY, new Grudge(Map.of(leader(), Set.copyOf(followers()))));
@@ -199,7 +199,7 @@ record DenseTargets(Roles roles, List<Fault> selected, StoreView view, Seed seed
     long most = Math.min(electionNanos / 8, DELAY_MAX_NANOS);
     long millis = Math.max(1, seed.between(most / 4, most) / 1_000_000);
     Map<String, Long> delays =
-        roles.nodes(NodeRole::isHit).stream()
+        roles.nodes(NodeRole::isFaultTarget).stream()
             .collect(Collectors.toMap(Function.identity(), node -> millis));
     return new Fault.Resolved(
         new Fault.OnNodes(type, AutomaticTargetNodes.ALL), new FaultValue.Amounts(delays));
@@ -207,9 +207,11 @@ record DenseTargets(Roles roles, List<Fault> selected, StoreView view, Seed seed
 
   private Fault separated(FaultType type, PartitionShape shape, List<String> side) {
     Grudge grudge =
-        PartitionShape.islands(
+        PartitionShape.separateGroups(
             side,
-            RolePartitions.linked(roles).stream().filter(node -> !side.contains(node)).toList());
+            RolePartitions.partitionableNodes(roles).stream()
+                .filter(node -> !side.contains(node))
+                .toList());
     return partition(
         type, view.leader().isPresent() ? shape : new ExplicitTargetNodes(side), grudge);
   }

@@ -52,7 +52,7 @@ public sealed interface FaultAction {
     @Override
     public Invocation operation() {
       return new Invocation(
-          family.healing(),
+          family.healOperation(),
           null,
           null,
           number.isPresent() ? Map.of("fault", number.getAsLong()) : Map.of());

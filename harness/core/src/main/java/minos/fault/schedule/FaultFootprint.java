@@ -98,6 +98,6 @@ public record FaultFootprint(Set<String> parts) {
 
   /** The nodes that a fault hits, as far as is known before it begins; none for faults of links. */
   public static Set<String> nodes(Fault fault) {
-    return fault.family().has(FamilyTrait.OF_LINKS) ? Set.of() : fault.named();
+    return fault.family().has(FamilyTrait.OF_LINKS) ? Set.of() : fault.namedNodes();
   }
 }

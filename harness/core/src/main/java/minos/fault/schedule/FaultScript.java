@@ -109,7 +109,7 @@ public record FaultScript(String source, List<Entry> entries, boolean repeats) {
       Fault labelled =
           listed.isEmpty()
               ? as
-              : Fault.recorded(as.type().label() + "-" + String.join("+", listed))
+              : Fault.fromRecordedLabel(as.type().label() + "-" + String.join("+", listed))
                   .filter(it -> it.type().equals(as.type()))
                   .orElse(as);
       return value.nodes().isEmpty()
@@ -148,7 +148,7 @@ public record FaultScript(String source, List<Entry> entries, boolean repeats) {
           : Optional.of(
               new Entry(
                   new Fault.Resolved(fault.fault().unresolved(), value),
-                  fault.askedNanos(),
+                  fault.requestedNanos(),
                   healed == null ? OptionalLong.empty() : OptionalLong.of(healed),
                   fault.injection().trigger()));
     }

@@ -130,7 +130,7 @@ public enum SchedulePattern {
       return FaultSchedule.NONE;
     }
     List<String> nodes = roles.main().nodes();
-    List<String> all = roles.nodes(NodeRole::isHit);
+    List<String> all = roles.nodes(NodeRole::isFaultTarget);
     return switch (this) {
       case TURNS -> TurnRounds.schedule(kinds, pace, seed);
       case POWER_LOSS_FIRST -> TurnRounds.withPowerLossFirst(kinds, pace, seed);

@@ -28,7 +28,7 @@ public record StoreView(
     Tested tested) {
   static final StoreView NOTHING =
       new StoreView(
-          Roles.alike(List.of()), Optional.empty(), Map.of(), List.of(), 0, Tested.NOTHING);
+          Roles.singleRole(List.of()), Optional.empty(), Map.of(), List.of(), 0, Tested.NOTHING);
 
   /**
    * What this run and the other runs of its suite have tested so far.

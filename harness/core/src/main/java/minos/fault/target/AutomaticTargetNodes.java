@@ -64,7 +64,7 @@ public enum AutomaticTargetNodes implements TargetNodes {
   }
 
   /**
-   * The number of nodes that are hit in a cluster of this size; the smallest possible one if it is
+   * The number of nodes that are hit in a cluster of this size; the minimum if that number is
    * random.
    */
   public int size(int nodes) {
@@ -88,15 +88,15 @@ public enum AutomaticTargetNodes implements TargetNodes {
       return new Choice(List.of(primaries.getFirst()), List.of());
     }
     int size = this == RANDOM ? 1 + seed.child("how many").below(nodes.size()) : size(nodes.size());
-    List<String> lots = new ArrayList<>(seed.shuffle(nodes));
+    List<String> candidates = new ArrayList<>(seed.shuffle(nodes));
     if (this == FOLLOWER && !primaries.isEmpty()) {
-      lots.remove(primaries.getFirst());
+      candidates.remove(primaries.getFirst());
     }
-    List<String> hit = lots.subList(0, size);
+    List<String> chosen = candidates.subList(0, size);
     List<String> notes =
         needsLeader() && primaries.isEmpty()
-            ? List.of("no leader was known; " + hit.getFirst() + " was chosen at random")
+            ? List.of("no leader was known; " + chosen.getFirst() + " was chosen at random")
             : List.of();
-    return new Choice(nodes.stream().filter(hit::contains).toList(), notes);
+    return new Choice(nodes.stream().filter(chosen::contains).toList(), notes);
   }
 }

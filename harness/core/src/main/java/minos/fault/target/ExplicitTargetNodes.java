@@ -13,7 +13,8 @@ import minos.generate.Seed;
  * @param nodes at least one, each once
  */
 public record ExplicitTargetNodes(List<String> nodes) implements TargetNodes, PartitionShape {
-  private static final Pattern NODES = Pattern.compile("n(0|[1-9]\\d?)(\\+n(0|[1-9]\\d?))*");
+  private static final Pattern LABEL_PATTERN =
+      Pattern.compile("n(0|[1-9]\\d?)(\\+n(0|[1-9]\\d?))*");
 
   public ExplicitTargetNodes {
     nodes = List.copyOf(nodes);
@@ -24,9 +25,9 @@ public record ExplicitTargetNodes(List<String> nodes) implements TargetNodes, Pa
    */
   public static Optional<ExplicitTargetNodes> parse(String text) {
     List<String> nodes = List.of(text.split("\\+"));
-    boolean each =
-        NODES.matcher(text).matches() && nodes.stream().distinct().count() == nodes.size();
-    return each ? Optional.of(new ExplicitTargetNodes(nodes)) : Optional.empty();
+    boolean isValid =
+        LABEL_PATTERN.matcher(text).matches() && nodes.stream().distinct().count() == nodes.size();
+    return isValid ? Optional.of(new ExplicitTargetNodes(nodes)) : Optional.empty();
   }
 
   @Override
@@ -50,7 +51,7 @@ public record ExplicitTargetNodes(List<String> nodes) implements TargetNodes, Pa
   }
 
   @Override
-  public boolean cuts(int count) {
+  public boolean canPartition(int count) {
     return affects(count) && nodes.size() < count;
   }
 
@@ -71,7 +72,7 @@ public record ExplicitTargetNodes(List<String> nodes) implements TargetNodes, Pa
 
   @Override
   public Grudge grudge(List<String> all, List<String> primaries, Seed seed) {
-    return PartitionShape.islands(
+    return PartitionShape.separateGroups(
         nodes, all.stream().filter(node -> !nodes.contains(node)).toList());
   }
 }

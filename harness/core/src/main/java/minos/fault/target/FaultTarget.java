@@ -2,13 +2,13 @@ package minos.fault.target;
 
 /** What a fault hits: nodes, or the links that a partition cuts. */
 public sealed interface FaultTarget permits PartitionShape, RolePair, TargetNodes {
-  /** The name of the scope in the form that users write. */
+  /** The name of the target in the form that users write. */
   String label();
 
   /** A description for lists and help. */
   String summary();
 
-  /** How often it is drawn, relative to others; 0 if users must ask for it by name. */
+  /** How often this target is drawn, relative to others; 0 if users must request it by name. */
   int weight();
 
   /** Whether the current leader must be known to choose the nodes. */

@@ -52,7 +52,7 @@ public enum NamedPartitionShape implements PartitionShape {
   }
 
   @Override
-  public boolean cuts(int nodes) {
+  public boolean canPartition(int nodes) {
     return nodes >= nodesMin;
   }
 
@@ -95,25 +95,26 @@ public enum NamedPartitionShape implements PartitionShape {
     return switch (this) {
       case ONE -> split(shuffled, 1);
       case HALVES -> split(shuffled, half);
-      case RING -> circle(shuffled, (nodes.size() / 2 + 1) / 2);
+      case RING -> ring(shuffled, (nodes.size() / 2 + 1) / 2);
       case BRIDGE ->
-          PartitionShape.islands(
+          PartitionShape.separateGroups(
               shuffled.subList(0, half), shuffled.subList(half + 1, nodes.size()));
       case ONE_WAY -> {
-        List<String> deaf =
+        List<String> droppingNodes =
             shuffled.subList(0, seed.child("deaf").flip() ? half : nodes.size() - half);
-        yield dropping(nodes, (node, other) -> deaf.contains(node) && !deaf.contains(other));
+        yield grudgeWhere(
+            nodes, (node, other) -> droppingNodes.contains(node) && !droppingNodes.contains(other));
       }
       case LEADER ->
           split(
               leaderFirst,
               primaries.isEmpty() ? 1 : 1 + seed.child("company").below((nodes.size() - 1) / 2));
-      case ALL -> alone(nodes, nodes);
+      case ALL -> isolate(nodes, nodes);
       case FOLLOWERS -> split(leaderFirst, half + 1);
       case MINORITY_THIRD -> split(shuffled, (nodes.size() - 1) / 3);
       case RING_BY_CHANCE -> linkedAtRandom(nodes, seed);
-      case NEIGHBOURS -> circle(shuffled, 1);
-      case PRIMARIES -> alone(primaries.isEmpty() ? shuffled.subList(0, 1) : primaries, nodes);
+      case NEIGHBOURS -> ring(shuffled, 1);
+      case PRIMARIES -> isolate(primaries.isEmpty() ? shuffled.subList(0, 1) : primaries, nodes);
     };
   }
 
@@ -126,30 +127,31 @@ public enum NamedPartitionShape implements PartitionShape {
     Set<List<String>> links = new HashSet<>();
     BiPredicate<String, String> reaches =
         (node, other) -> node.equals(other) || links.contains(List.of(node, other));
-    ToLongFunction<String> reached =
+    ToLongFunction<String> reachableCount =
         node -> nodes.stream().filter(other -> reaches.test(node, other)).count();
     for (Seed draw = seed; ; draw = draw.next().next()) {
-      String node = Collections.min(draw.shuffle(nodes), Comparator.comparingLong(reached));
-      if (reached.applyAsLong(node) > nodes.size() / 2) {
-        return dropping(nodes, reaches.negate());
+      String node = Collections.min(draw.shuffle(nodes), Comparator.comparingLong(reachableCount));
+      if (reachableCount.applyAsLong(node) > nodes.size() / 2) {
+        return grudgeWhere(nodes, reaches.negate());
       }
       String other =
           draw.next().shuffle(nodes).stream()
               .filter(it -> !reaches.test(node, it))
-              .min(Comparator.comparingLong(reached))
+              .min(Comparator.comparingLong(reachableCount))
               .orElseThrow();
       links.addAll(List.of(List.of(node, other), List.of(other, node)));
     }
   }
 
   /** Isolates each of these nodes from all others. */
-  private static Grudge alone(List<String> isolated, List<String> nodes) {
-    return dropping(nodes, (node, other) -> isolated.contains(node) || isolated.contains(other));
+  private static Grudge isolate(List<String> isolated, List<String> nodes) {
+    return grudgeWhere(nodes, (node, other) -> isolated.contains(node) || isolated.contains(other));
   }
 
   /** Separates the first nodes from the rest. */
-  private static Grudge split(List<String> nodes, int first) {
-    return PartitionShape.islands(nodes.subList(0, first), nodes.subList(first, nodes.size()));
+  private static Grudge split(List<String> nodes, int firstGroupSize) {
+    return PartitionShape.separateGroups(
+        nodes.subList(0, firstGroupSize), nodes.subList(firstGroupSize, nodes.size()));
   }
 
   /**
@@ -157,19 +159,19 @@ public enum NamedPartitionShape implements PartitionShape {
    *
    * @param reach how many on each side
    */
-  private static Grudge circle(List<String> circle, int reach) {
-    return dropping(
-        circle,
+  private static Grudge ring(List<String> ring, int reach) {
+    return grudgeWhere(
+        ring,
         (node, other) -> {
-          int distance = Math.abs(circle.indexOf(node) - circle.indexOf(other));
-          return Math.min(distance, circle.size() - distance) > reach;
+          int distance = Math.abs(ring.indexOf(node) - ring.indexOf(other));
+          return Math.min(distance, ring.size() - distance) > reach;
         });
   }
 
   /**
    * @param drops whether a node drops the packets of another one
    */
-  private static Grudge dropping(List<String> nodes, BiPredicate<String, String> drops) {
+  private static Grudge grudgeWhere(List<String> nodes, BiPredicate<String, String> drops) {
     Map<String, Set<String>> all = new TreeMap<>();
     for (String node : nodes) {
       all.put(

@@ -15,19 +15,19 @@ import minos.generate.Seed;
 public sealed interface PartitionShape extends FaultTarget
     permits NamedPartitionShape, ExplicitTargetNodes {
   /** Whether the shape has an effect on this number of nodes. */
-  boolean cuts(int nodes);
+  boolean canPartition(int nodes);
 
   /**
    * Returns which nodes drop whose packets.
    *
-   * @param nodes all of the cluster; enough for {@link #cuts}
+   * @param nodes all nodes of the cluster; their number must satisfy {@link #canPartition}
    * @param primaries nodes that claim to be leader, the newest first; empty unless {@link
    *     #needsLeader()}
    */
   Grudge grudge(List<String> nodes, List<String> primaries, Seed seed);
 
   /** Separates the nodes into two groups without a connection between them. */
-  static Grudge islands(List<String> left, List<String> right) {
+  static Grudge separateGroups(List<String> left, List<String> right) {
     Map<String, Set<String>> drops = new HashMap<>();
     left.forEach(node -> drops.put(node, new TreeSet<>(right)));
     right.forEach(node -> drops.put(node, new TreeSet<>(left)));

@@ -39,7 +39,7 @@ public record RolePair(String one, String other) implements FaultTarget {
   }
 
   public Grudge grudge(Roles roles) {
-    return PartitionShape.islands(
+    return PartitionShape.separateGroups(
         roles.nodes(role -> role.name().equals(one)),
         roles.nodes(role -> role.name().equals(other)));
   }

@@ -15,37 +15,40 @@ public final class RolePartitions {
   private RolePartitions() {}
 
   /**
-   * Whether a shape cuts off a single node of a role that is too small for it, such as one primary.
+   * Whether a shape falls back to isolating a single node when a role has too few nodes, such as
+   * one primary.
    */
   public static boolean isolatesOne(PartitionShape shape) {
     return shape == NamedPartitionShape.ONE || shape == NamedPartitionShape.LEADER;
   }
 
   /** The nodes whose links partitions cut: all but helpers. */
-  public static List<String> linked(Roles roles) {
+  public static List<String> partitionableNodes(Roles roles) {
     return roles.nodes(role -> role.use() != NodeRole.Use.HELPER);
   }
 
   /**
-   * Puts the nodes of all other roles beside the node that has lost the fewest links. So a leader
-   * that is cut off from its followers does not reach the coordinators either.
+   * Puts the nodes of all other roles on the side of the node that has lost the fewest links. So a
+   * leader that is cut off from its followers does not reach the coordinators either.
    *
-   * @param within the partition among these nodes
+   * @param roleGrudge the partition among the nodes of the role
    */
-  public static Grudge extended(Grudge within, List<String> nodes, Roles roles) {
-    List<String> others = linked(roles).stream().filter(node -> !nodes.contains(node)).toList();
-    String best =
+  public static Grudge extendToCluster(Grudge roleGrudge, List<String> nodes, Roles roles) {
+    List<String> others =
+        partitionableNodes(roles).stream().filter(node -> !nodes.contains(node)).toList();
+    String bestConnected =
         Collections.min(
             nodes,
             Comparator.comparingLong(node ->
                 nodes.stream()
-                    .filter(other -> within.cuts(node, other) || within.cuts(other, node))
+                    .filter(other -> roleGrudge.cuts(node, other) || roleGrudge.cuts(other, node))
                     .count()));
     Map<String, Set<String>> drops = new HashMap<>();
-    others.forEach(node -> drops.put(node, within.drops().getOrDefault(best, Set.of())));
+    others.forEach(
+        node -> drops.put(node, roleGrudge.drops().getOrDefault(bestConnected, Set.of())));
     nodes.stream()
-        .filter(node -> within.cuts(best, node))
+        .filter(node -> roleGrudge.cuts(bestConnected, node))
         .forEach(node -> drops.put(node, Set.copyOf(others)));
-    return within.and(new Grudge(drops));
+    return roleGrudge.and(new Grudge(drops));
   }
 }

@@ -13,58 +13,63 @@ import minos.cluster.Roles;
 import minos.generate.Seed;
 
 /**
- * Chooses the nodes that a fault hits from those that are in the required state.
+ * Chooses the nodes that a fault hits among the nodes in the required state.
  *
- * @param role to which the fault is confined; empty for all roles that faults hit
+ * @param role the role to which the fault is confined; empty for all roles that faults hit
  */
 public record TargetChooser(
     Cluster cluster, Roles roles, List<String> leaders, Optional<String> role) {
   /**
-   * Chooses among the nodes that can have the fault. A chosen node that cannot is replaced by one
-   * that can, if there is one, and the notes say so. Empty if all are down.
+   * Chooses the target nodes. An ineligible node is replaced by an eligible node if possible, and
+   * the notes record this. The choice is empty if all nodes are down.
    *
-   * @param taken nodes that cannot have it in any state
+   * @param excluded nodes that are ineligible in any state
    */
   public TargetNodes.Choice choose(
-      TargetNodes targets, Seed seed, RequiredState required, Set<String> taken)
+      TargetNodes targets, Seed seed, RequiredState required, Set<String> excluded)
       throws FaultNotInjected {
     TargetNodes.Choice chosen =
-        targets.choose(names(), leaders.stream().filter(names()::contains).toList(), seed);
-    List<String> unfit = new ArrayList<>();
-    List<String> spare = new ArrayList<>();
-    for (Node node : cluster.nodes().stream().filter(it -> names().contains(it.name())).toList()) {
-      boolean fit =
+        targets.choose(
+            candidateNames(), leaders.stream().filter(candidateNames()::contains).toList(), seed);
+    List<String> ineligible = new ArrayList<>();
+    List<String> alternatives = new ArrayList<>();
+    for (Node node :
+        cluster.nodes().stream().filter(it -> candidateNames().contains(it.name())).toList()) {
+      boolean isEligible =
           (required == RequiredState.ANY || required.allows(node.state()))
-              && !taken.contains(node.name());
-      if (!fit && chosen.nodes().contains(node.name())) {
-        unfit.add(node.name());
-      } else if (fit && !chosen.nodes().contains(node.name())) {
-        spare.add(node.name());
+              && !excluded.contains(node.name());
+      if (!isEligible && chosen.nodes().contains(node.name())) {
+        ineligible.add(node.name());
+      } else if (isEligible && !chosen.nodes().contains(node.name())) {
+        alternatives.add(node.name());
       }
     }
-    if (unfit.isEmpty()) {
+    if (ineligible.isEmpty()) {
       return chosen;
     }
     if (targets == AutomaticTargetNodes.FOLLOWER) {
-      leaders.stream().findFirst().ifPresent(spare::remove);
+      leaders.stream().findFirst().ifPresent(alternatives::remove);
     }
-    List<String> instead =
+    List<String> replacements =
         targets instanceof ExplicitTargetNodes
             ? List.of()
-            : seed.child("instead").shuffle(spare).stream().limit(unfit.size()).toList();
+            : seed.child("instead").shuffle(alternatives).stream()
+                .limit(ineligible.size())
+                .toList();
     List<String> notes = new ArrayList<>(chosen.notes());
     notes.add(
         "not applicable to %s (%s); %s"
             .formatted(
-                String.join(", ", unfit),
-                taken.containsAll(unfit) ? "already has such a fault" : "not running",
-                instead.isEmpty()
+                String.join(", ", ineligible),
+                excluded.containsAll(ineligible) ? "already has such a fault" : "not running",
+                replacements.isEmpty()
                     ? "no other node was chosen"
-                    : String.join(", ", instead) + " instead"));
+                    : String.join(", ", replacements) + " instead"));
     List<String> hit =
-        names().stream()
+        candidateNames().stream()
             .filter(name ->
-                instead.contains(name) || (chosen.nodes().contains(name) && !unfit.contains(name)))
+                replacements.contains(name)
+                    || (chosen.nodes().contains(name) && !ineligible.contains(name)))
             .toList();
     return new TargetNodes.Choice(hit, notes);
   }
@@ -86,20 +91,21 @@ public record TargetChooser(
     }
   }
 
-  public Grudge choose(PartitionShape cut, Seed seed) {
-    List<String> linked = RolePartitions.linked(roles);
-    if (cut instanceof ExplicitTargetNodes) {
-      return cut.grudge(linked, leaders, seed);
+  public Grudge choose(PartitionShape shape, Seed seed) {
+    List<String> partitionable = RolePartitions.partitionableNodes(roles);
+    if (shape instanceof ExplicitTargetNodes) {
+      return shape.grudge(partitionable, leaders, seed);
     }
-    if (role.isPresent() && !cut.cuts(names().size())) {
+    if (role.isPresent() && !shape.canPartition(candidateNames().size())) {
       return new ExplicitTargetNodes(
-              List.of(leaders.isEmpty() ? seed.pick(names()) : leaders.getFirst()))
-          .grudge(linked, leaders, seed);
+              List.of(leaders.isEmpty() ? seed.pick(candidateNames()) : leaders.getFirst()))
+          .grudge(partitionable, leaders, seed);
     }
-    return RolePartitions.extended(cut.grudge(names(), leaders, seed), names(), roles);
+    return RolePartitions.extendToCluster(
+        shape.grudge(candidateNames(), leaders, seed), candidateNames(), roles);
   }
 
-  private List<String> names() {
-    return roles.nodes(it -> role.map(it.name()::equals).orElse(it.isHit()));
+  private List<String> candidateNames() {
+    return roles.nodes(it -> role.map(it.name()::equals).orElse(it.isFaultTarget()));
   }
 }

@@ -21,7 +21,7 @@ public sealed interface TargetNodes extends FaultTarget
   int sizeMax(int nodes);
 
   /**
-   * * Chooses nodes.
+   * Chooses nodes.
    *
    * @param primaries nodes that claim to be leader, the newest first; empty unless {@link
    *     #needsLeader()}

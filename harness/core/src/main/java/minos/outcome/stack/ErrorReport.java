@@ -16,17 +16,17 @@ import minos.text.CrashReasonFinder;
  * @param text its first lines, for people
  */
 public record ErrorReport(Signature signature, String text) {
-  /** More would split a bug by the callers through which it is reached. */
-  private static final int FRAMES = 2;
+  /** With more frames, one bug would get a different signature for each caller that reaches it. */
+  private static final int SIGNATURE_FRAMES = 2;
 
   private static final int LINES_MAX = 60;
-  private static final int LINE_MAX = 500;
+  private static final int LINE_LENGTH_MAX = 500;
 
   /**
    * The first line of a report of Go's race detector or of a sanitizer, with the kind of error in a
    * group.
    */
-  public static final Pattern SANITIZER =
+  public static final Pattern SANITIZER_START =
       Pattern.compile(
           "WARNING: (DATA RACE)$|(?:ERROR|WARNING): (\\w+Sanitizer: [A-Za-z -]+?)(?= on |"
               + " \\(|:|$)|\\.(?:c|cc|cpp|cxx|h|hh|hpp):\\d+:\\d+: (runtime error: .*)",
@@ -35,9 +35,9 @@ public record ErrorReport(Signature signature, String text) {
   /** The last line of such a report. */
   public static final Pattern SANITIZER_END = Pattern.compile("^SUMMARY: \\w+Sanitizer|^={18}$");
 
-  /** Reads a text that has a line of {@link #SANITIZER}. */
+  /** Parses a report, which must contain a line that matches {@link #SANITIZER_START}. */
   public static ErrorReport ofSanitizer(String text) {
-    MatchResult first = SANITIZER.matcher(text).results().findFirst().orElseThrow();
+    MatchResult first = SANITIZER_START.matcher(text).results().findFirst().orElseThrow();
     String kind =
         Stream.of(first.group(1), first.group(2), first.group(3))
             .filter(Objects::nonNull)
@@ -59,18 +59,18 @@ public record ErrorReport(Signature signature, String text) {
   }
 
   /**
-   * Reads the last output of a server.
+   * Parses the last output of a server.
    *
-   * @param status how it has ended, which is the reason if it has printed none
-   * @param coreStack of the thread that crashed, from gdb; may be empty
+   * @param status the exit status; used as the reason if the server printed none
+   * @param coreStack the stack of the crashed thread, from gdb; may be empty
    */
   public static ErrorReport ofCrash(String status, String output, String coreStack) {
     Optional<CrashReasonFinder.Crash> crash = CrashReasonFinder.atEnd(output);
-    if (crash.isPresent() && SANITIZER.matcher(crash.get().report()).find()) {
+    if (crash.isPresent() && SANITIZER_START.matcher(crash.get().report()).find()) {
       return ofSanitizer(crash.get().report());
     }
     String report = crash.map(CrashReasonFinder.Crash::report).orElse("");
-    // An assertion of C names its function, so its identity need not depend on a core dump.
+    // A C assertion names its function, so its signature need not depend on a core dump.
     boolean isAssertion =
         crash.filter(it -> it.reason().matches("(?s).*: Assertion `.*")).isPresent();
     List<String> frames =
@@ -79,10 +79,10 @@ public record ErrorReport(Signature signature, String text) {
             .filter(found -> !found.isEmpty())
             .findFirst()
             .orElse(List.of());
-    // A server that dies of a signal has not chosen its last line.
+    // If a signal killed the server, its last line is arbitrary.
     Optional<String> message =
         crash
-            .map(it -> withoutData(it.reason()))
+            .map(it -> withoutVaryingDetails(it.reason()))
             .or(() ->
                 status.contains("SIG") ? Optional.empty() : CrashReasonFinder.lastMessage(output));
     String text =
@@ -95,14 +95,17 @@ public record ErrorReport(Signature signature, String text) {
         excerpt((text + "\n" + coreStack).strip()));
   }
 
-  /** Java prints it last, and Python first. */
+  /** Extracts the root cause, which Java prints last and Python first. */
   private static String rootCause(String report) {
     return report.substring(Math.max(0, report.lastIndexOf("\nCaused by: ")))
         .split("\nThe above exception", 2)[0];
   }
 
-  /** Rust names the thread, which may be any; Python's KeyError has only the key. */
-  private static String withoutData(String reason) {
+  /**
+   * Removes details that vary between runs: the thread name in Rust, and the key of a Python
+   * KeyError.
+   */
+  private static String withoutVaryingDetails(String reason) {
     return reason
         .replaceFirst("^thread '[^']*' (\\(\\d+\\) )?", "")
         .replaceFirst("^KeyError: .*", "KeyError: 'N'");
@@ -111,7 +114,7 @@ public record ErrorReport(Signature signature, String text) {
   private static List<String> topFrames(List<String> stacks) {
     return stacks.stream()
         .limit(2)
-        .map(stack -> StackFrames.top(stack, FRAMES))
+        .map(stack -> StackFrames.top(stack, SIGNATURE_FRAMES))
         .filter(found -> !found.isEmpty())
         .findFirst()
         .orElse(List.of());
@@ -120,7 +123,7 @@ public record ErrorReport(Signature signature, String text) {
   static String excerpt(String text) {
     return text.lines()
         .limit(LINES_MAX)
-        .map(line -> line.substring(0, Math.min(line.length(), LINE_MAX)))
+        .map(line -> line.substring(0, Math.min(line.length(), LINE_LENGTH_MAX)))
         .collect(Collectors.joining("\n"));
   }
 }

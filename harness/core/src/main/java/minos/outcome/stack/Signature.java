@@ -6,16 +6,16 @@ import java.util.regex.Pattern;
 import minos.text.Sha256;
 
 /**
- * What identifies a finding, over seeds, nodes, moved lines and versions of Minos.
+ * Identifies a finding across seeds, nodes, changed line numbers and Minos versions.
  *
- * @param reason without numbers, addresses and folders
+ * @param reason the message without numbers, addresses and folders
  * @param frames names of functions
  */
 public record Signature(String reason, List<String> frames) {
   private static final Pattern FOLDERS = Pattern.compile("(?<![\\w.])\\.{0,2}/[\\w.@+/-]*/");
   private static final Pattern WORD = Pattern.compile("[\\w.+-]+");
   private static final Pattern NUMBERS = Pattern.compile("N(?:\\W{1,3}N\\b){1,100}");
-  private static final int REASON_MAX = 200;
+  private static final int REASON_LENGTH_MAX = 200;
 
   /** Turns {@code key k17 is missing in /tmp/n2/log} into {@code key N is missing in log}. */
   public static Signature of(String message, List<String> frames) {
@@ -24,15 +24,15 @@ public record Signature(String reason, List<String> frames) {
             .replaceAll(
                 word -> word.group().chars().anyMatch(Character::isDigit) ? "N" : word.group());
     String reason = NUMBERS.matcher(masked).replaceAll("N").replaceAll("\\s+", " ").strip();
-    return new Signature(reason.substring(0, Math.min(reason.length(), REASON_MAX)), frames);
+    return new Signature(reason.substring(0, Math.min(reason.length(), REASON_LENGTH_MAX)), frames);
   }
 
-  /** Eight hex digits. */
+  /** A hash of the signature, as eight hex digits. */
   public String fingerprint() {
     return HexFormat.of().formatHex(Sha256.of(reason + "\n" + String.join("\n", frames)), 0, 4);
   }
 
-  public String inWords() {
+  public String describe() {
     return frames.isEmpty() ? reason : reason + ", in " + String.join(", ", frames);
   }
 }

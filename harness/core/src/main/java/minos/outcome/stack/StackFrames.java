@@ -7,13 +7,13 @@ import java.util.regex.Pattern;
  * Finds the program's own functions in a stack trace of Go, Java, Rust, C, C++, Python or Node.js.
  */
 final class StackFrames {
-  /** Functions that only report a failure, and are at the top of many different ones. */
-  private static final Pattern REPORTER =
+  /** Functions that only report a failure, and so appear at the top of many unrelated stacks. */
+  private static final Pattern FAILURE_REPORTER =
       Pattern.compile(
           "(?i)(^|[.:])_*(assert\\w*|panicf?|fatal\\w*|must|abort|die|check(State|Argument|NotNull)?)$");
 
-  /** Compilers number closures, so that a new one renames the others. */
-  private static final Pattern ORDINAL =
+  /** Compilers number closures, so adding a closure renames the others. */
+  private static final Pattern COMPILER_SUFFIX =
       Pattern.compile(
           "(?<=\\$|\\.func|\\.gowrap)[\\d.]*\\d|::h\\p{XDigit}{16}|\\.(isra|part|constprop|cold)[.\\d]*");
 
@@ -51,21 +51,21 @@ final class StackFrames {
   /**
    * How a language prints a frame.
    *
-   * @param frame has the function in its first group
-   * @param ofRuntime is found in the frames of the runtime and the standard library
+   * @param frame matches a frame, with the function in its first group
+   * @param runtimeFrame matches within frames of the runtime and the standard library
    */
-  private record Format(Pattern frame, Pattern ofRuntime) {
-    Format(String frame, String ofRuntime) {
-      this(Pattern.compile(frame, Pattern.MULTILINE), Pattern.compile(ofRuntime));
+  private record Format(Pattern frame, Pattern runtimeFrame) {
+    Format(String frame, String runtimeFrame) {
+      this(Pattern.compile(frame, Pattern.MULTILINE), Pattern.compile(runtimeFrame));
     }
 
-    List<String> ownFunctions(String trace) {
+    List<String> applicationFunctions(String trace) {
       return frame
           .matcher(trace)
           .results()
-          .filter(found -> !ofRuntime.matcher(found.group()).find())
-          .map(found -> ORDINAL.matcher(found.group(1).strip()).replaceAll(""))
-          .filter(name -> !REPORTER.matcher(name).find())
+          .filter(found -> !runtimeFrame.matcher(found.group()).find())
+          .map(found -> COMPILER_SUFFIX.matcher(found.group(1).strip()).replaceAll(""))
+          .filter(name -> !FAILURE_REPORTER.matcher(name).find())
           .toList();
     }
   }
@@ -76,7 +76,7 @@ final class StackFrames {
   static List<String> top(String trace, int count) {
     List<String> all =
         FORMATS.stream()
-            .map(format -> format.ownFunctions(trace))
+            .map(format -> format.applicationFunctions(trace))
             .filter(found -> !found.isEmpty())
             .findFirst()
             .orElse(List.of());
@@ -84,10 +84,7 @@ final class StackFrames {
         .stream().distinct().limit(count).toList();
   }
 
-  /**
-   * Splits a text at its empty lines, which stand between the stacks of threads in all these
-   * languages.
-   */
+  /** Splits output at empty lines, which separate the stacks of threads in all these languages. */
   static List<String> stacks(String text) {
     if (text.startsWith("Traceback")) {
       return List.of(

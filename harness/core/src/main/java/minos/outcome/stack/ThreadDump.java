@@ -9,14 +9,14 @@ import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/** Finds the threads that cause a hang among all threads of its servers. */
+/** Finds the threads that cause a hang in the thread dumps of the servers. */
 public final class ThreadDump {
   private static final int STACKS_MAX = 6;
 
-  /** Stacks that agree in so many functions count as one. */
+  /** Stacks are grouped if this many of their top frames are equal. */
   private static final int COMPARED_FRAMES = 4;
 
-  /** In Go, Java, C and Rust, and in the last line of a stack of Python. */
+  /** Matches a wait for a lock in Go, Java, C and Rust, and in the last line of a Python stack. */
   private static final Pattern WAITS_FOR_LOCK =
       Pattern.compile(
           "sync\\.\\(\\*(RW)?Mutex\\)|\\[chan send|State:"
@@ -37,11 +37,12 @@ public final class ThreadDump {
   }
 
   /**
-   * The threads of a deadlock wait for a lock, each at a place of its own, while the requests that
-   * pile up behind them have the same stack. So the rarest stacks identify the hang. If no thread
-   * waits for a lock, the stacks are only shown: those of an idle server differ by chance.
+   * Identifies a hang by its rarest blocked stacks: deadlocked threads each wait for a lock at a
+   * different place, while the requests that pile up behind them share one stack. If no thread
+   * waits for a lock, the stacks are shown but left out of the signature, since an idle server's
+   * stacks vary at random.
    *
-   * @param dumps by node
+   * @param dumps thread dumps by node
    */
   public static ErrorReport summarize(String reason, SortedMap<String, String> dumps) {
     List<Group> blocked = groups(dumps, WAITS_FOR_LOCK.asPredicate());
@@ -58,7 +59,7 @@ public final class ThreadDump {
         shown.stream().limit(STACKS_MAX).map(Group::text).collect(Collectors.joining("\n\n")));
   }
 
-  /** The smallest first. */
+  /** Groups similar stacks of each node, the smallest group first. */
   private static List<Group> groups(SortedMap<String, String> dumps, Predicate<String> wanted) {
     List<Group> groups = new ArrayList<>();
     dumps.forEach((node, dump) ->

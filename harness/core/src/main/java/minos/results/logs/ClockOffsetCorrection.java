@@ -18,7 +18,7 @@ public final class ClockOffsetCorrection {
    * The longest time between two measurements of a clock: one is made every second, but slow nodes
    * answer later.
    */
-  private static final long MEASURED_EVERY_NANOS = 2_000_000_000L;
+  private static final long MEASUREMENT_GAP_MAX_NANOS = 2_000_000_000L;
 
   /** Answers of a busy node may be this late, which looks like an offset. */
   private static final long TOLERANCE_NANOS = 100 * NANOS_PER_MILLI;
@@ -31,19 +31,19 @@ public final class ClockOffsetCorrection {
   public static ClockOffsetCorrection of(History history) {
     ClockOffsetCorrection clocks = new ClockOffsetCorrection();
     for (ClockOffsets measured : ClockOffsets.of(history)) {
-      NavigableMap<Long, Long> wrong = new TreeMap<>();
+      NavigableMap<Long, Long> largeOffsets = new TreeMap<>();
       measured.readings().stream()
           .filter(reading -> Math.abs(reading.millis() * NANOS_PER_MILLI) > TOLERANCE_NANOS)
-          .forEach(it -> wrong.put(it.nanos(), Math.round(it.millis() * NANOS_PER_MILLI)));
-      clocks.offsets.put(measured.node(), wrong);
+          .forEach(it -> largeOffsets.put(it.nanos(), Math.round(it.millis() * NANOS_PER_MILLI)));
+      clocks.offsets.put(measured.node(), largeOffsets);
     }
     return clocks;
   }
 
   /** Whether a node's clock was right at a time, given in nanoseconds since the run began. */
-  boolean isRight(String node, long nanos) {
-    Long measured = offsetsOf(node).ceilingKey(nanos - MEASURED_EVERY_NANOS);
-    return measured == null || measured > nanos + MEASURED_EVERY_NANOS;
+  boolean wasAccurate(String node, long nanos) {
+    Long measured = offsetsOf(node).ceilingKey(nanos - MEASUREMENT_GAP_MAX_NANOS);
+    return measured == null || measured > nanos + MEASUREMENT_GAP_MAX_NANOS;
   }
 
   private NavigableMap<Long, Long> offsetsOf(String node) {
@@ -51,22 +51,24 @@ public final class ClockOffsetCorrection {
   }
 
   /**
-   * Converts a time that a node's clock showed to the time of the run. It may have shown that time
-   * twice; the lines of a log are in order, which tells which time is meant.
+   * Converts a time on a node's clock to the time of the run. The clock may have shown that time
+   * twice; the order of the log lines resolves the ambiguity.
    *
-   * @param shown nanoseconds between the start of the run and what the clock showed
-   * @param earliest time of the line before
+   * @param nodeNanos the clock's reading, in nanoseconds since the start of the run
+   * @param earliest the time of the previous line
    */
-  long corrected(String node, long shown, long earliest) {
+  long toRunTime(String node, long nodeNanos, long earliest) {
     // No streams, since this runs for each line of a log.
-    long least = earliest - TOLERANCE_NANOS;
-    long best = shown >= least && isRight(node, shown) ? shown : Long.MAX_VALUE;
+    long lowerBound = earliest - TOLERANCE_NANOS;
+    long best =
+        nodeNanos >= lowerBound && wasAccurate(node, nodeNanos) ? nodeNanos : Long.MAX_VALUE;
     for (Map.Entry<Long, Long> measured : offsetsOf(node).entrySet()) {
-      long nanos = shown - measured.getValue();
-      if (nanos >= least && Math.abs(nanos - measured.getKey()) <= MEASURED_EVERY_NANOS / 2) {
+      long nanos = nodeNanos - measured.getValue();
+      if (nanos >= lowerBound
+          && Math.abs(nanos - measured.getKey()) <= MEASUREMENT_GAP_MAX_NANOS / 2) {
         best = Math.min(best, nanos);
       }
     }
-    return best == Long.MAX_VALUE ? Math.max(shown, earliest) : best;
+    return best == Long.MAX_VALUE ? Math.max(nodeNanos, earliest) : best;
   }
 }

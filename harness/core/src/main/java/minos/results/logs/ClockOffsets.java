@@ -14,7 +14,9 @@ import minos.history.Op;
  */
 public record ClockOffsets(String node, List<Reading> readings) {
   /**
-   * @param nanos since the run began
+   * One measurement of a clock.
+   *
+   * @param nanos time since the run began
    * @param millis how far the clock was ahead of the correct time
    */
   public record Reading(long nanos, double millis) {}

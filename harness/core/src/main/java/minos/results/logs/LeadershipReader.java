@@ -17,8 +17,8 @@ import minos.results.RunInfo;
 import minos.text.KeywordFilter;
 
 /**
- * Finds out who led when: from the nodes' events, else from their answers during the run, else from
- * what their logs say.
+ * Finds out which node was leader when: from the nodes' events, else from leader queries during the
+ * run, else from the nodes' logs.
  */
 public final class LeadershipReader {
   /** Matches events with which a node begins or ends its leadership. */
@@ -29,21 +29,24 @@ public final class LeadershipReader {
    * Matches log lines in which a node says that it now leads: {@code became leader}, {@code
    * entering leader state}.
    */
-  private static final Pattern BEGINS =
+  private static final Pattern BECAME_LEADER =
       Pattern.compile(
           "(?i)\\b(?:became|becoming|becomes?|entering|i am|i'm|i am now|elected as"
               + "|(?:transition|chang|switch|convert)\\w* (?:\\w+ ){0,3}to) (?:the |a )?leader\\b"
               + "|(?:->|=>|→) ?leader\\b|\\bwon (?:the |an )?election\\b|\\belection won\\b");
 
-  private static final Pattern ENDS =
+  private static final Pattern STEPPED_DOWN =
       Pattern.compile(
           "(?i)\\b(?:became|becoming|becomes?|entering|(?:transition|chang|switch|convert)\\w*"
               + " (?:\\w+ ){0,3}to) (?:the |a )?(?:follower|candidate)\\b"
               + "|(?:->|=>|→) ?(?:follower|candidate)\\b|\\bstep(?:ped|ping|s)?[ -]?down\\b"
               + "|\\bno longer (?:the |a )?leader\\b|\\blost (?:the )?leadership\\b");
 
-  /** Passes all lines that {@link #BEGINS} or {@link #ENDS} finds, which are slow. */
-  private static final Predicate<String> CANDIDATES =
+  /**
+   * A fast prefilter that accepts every line that the slow patterns {@link #BECAME_LEADER} or
+   * {@link #STEPPED_DOWN} would match.
+   */
+  private static final Predicate<String> PREFILTER =
       new KeywordFilter("leader", "election", "follower", "candidate", "down")
           .and(
               new KeywordFilter(
@@ -81,29 +84,29 @@ public final class LeadershipReader {
     NodeLogs logs = NodeLogs.of(folder, info, history);
     List<Traced> events = logs.events(line -> EVENT.matcher(line).find(), event -> true);
     if (events.isEmpty()) {
-      events = answers(history);
+      events = fromHistory(history);
     }
     return events.isEmpty() ? fromLogs(logs) : events;
   }
 
-  private static List<Traced> answers(History history) {
+  private static List<Traced> fromHistory(History history) {
     List<Traced> events = new ArrayList<>();
-    Collection<Object> before = new TreeSet<>();
+    Collection<Object> previousLeaders = new TreeSet<>();
     for (Op op : history.ops()) {
       if (op.isByNemesis()
           && op.f().equals(Op.LEADERS)
           && op.value() instanceof Collection<?> leaders) {
-        for (Object node : before) {
+        for (Object node : previousLeaders) {
           if (!leaders.contains(node)) {
             events.add(event(op.time(), String.valueOf(node), "stepped-down", 0));
           }
         }
         for (Object node : leaders) {
-          if (!before.contains(node)) {
+          if (!previousLeaders.contains(node)) {
             events.add(event(op.time(), String.valueOf(node), "leads", 0));
           }
         }
-        before = new TreeSet<>(leaders);
+        previousLeaders = new TreeSet<>(leaders);
       }
     }
     return events;
@@ -113,14 +116,14 @@ public final class LeadershipReader {
     List<String> nodes = logs.info().test().nodeNames();
     List<Traced> events = new ArrayList<>();
     NodeLogs.Selection wanted =
-        new NodeLogs.Selection(CANDIDATES, line -> isAboutItself(line, nodes));
+        new NodeLogs.Selection(PREFILTER, line -> isAboutItself(line, nodes));
     for (NodeLogs.Line line : logs.lines(wanted)) {
       Matcher term = TERM.matcher(line.text());
       events.add(
           event(
               line.nanos(),
               line.node(),
-              BEGINS.matcher(line.text()).find() ? "leads" : "stepped-down",
+              BECAME_LEADER.matcher(line.text()).find() ? "leads" : "stepped-down",
               term.find() ? Long.parseLong(term.group(1)) : 0));
     }
     return events;
@@ -132,7 +135,7 @@ public final class LeadershipReader {
    */
   private static boolean isAboutItself(NodeLogs.Line line, List<String> nodes) {
     String text = line.text();
-    return (BEGINS.matcher(text).find() || ENDS.matcher(text).find())
+    return (BECAME_LEADER.matcher(text).find() || STEPPED_DOWN.matcher(text).find())
         && nodes.stream()
             .filter(node -> !node.equals(line.node()))
             .noneMatch(node -> Pattern.compile("\\b" + node + "\\b").matcher(text).find());

@@ -8,7 +8,10 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
-/** Reads a log line by line, and knows where each line ends. What is no UTF-8 is replaced. */
+/**
+ * Reads a log line by line, and tracks the byte offset of each line's end. Invalid UTF-8 is
+ * replaced.
+ */
 final class LogLineReader implements AutoCloseable {
   private static final int BUFFER_BYTES = 1 << 16;
 
@@ -25,7 +28,7 @@ final class LogLineReader implements AutoCloseable {
     in = Files.newInputStream(file);
   }
 
-  /** The next line without its end; null after the last one. */
+  /** The next line without its terminator; null at the end of the file. */
   @Nullable String next() throws IOException {
     int length = lineEnd(start) - start;
     while (start + length == end && fill()) {
@@ -37,9 +40,9 @@ final class LogLineReader implements AutoCloseable {
     boolean hasReturn = length > 0 && buffer[start + length - 1] == '\r';
     String line =
         new String(buffer, start, hasReturn ? length - 1 : length, StandardCharsets.UTF_8);
-    int taken = Math.min(length + 1, end - start);
-    start += taken;
-    position += taken;
+    int consumed = Math.min(length + 1, end - start);
+    start += consumed;
+    position += consumed;
     return line;
   }
 
@@ -51,7 +54,10 @@ final class LogLineReader implements AutoCloseable {
     return at;
   }
 
-  /** Reads more after the beginning of a line; returns false at the end of the file. */
+  /**
+   * Reads more bytes, keeping the incomplete line in the buffer; returns false at the end of the
+   * file.
+   */
   private boolean fill() throws IOException {
     if (start > 0) {
       System.arraycopy(buffer, start, buffer, 0, end - start);

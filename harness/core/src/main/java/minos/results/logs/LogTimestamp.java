@@ -12,21 +12,24 @@ import java.util.regex.Pattern;
 /**
  * The time that a node wrote into a line of its log.
  *
- * @param nanos since the run began, by the clock of the node
- * @param exact whether it has milliseconds
- * @param text the line without its timestamp, if that comes first
+ * @param nanos time since the run began, by the node's clock
+ * @param hasMillis whether the timestamp has millisecond precision
+ * @param text the line, with a leading timestamp removed
  */
-record LogTimestamp(long nanos, boolean exact, String text) {
+record LogTimestamp(long nanos, boolean hasMillis, String text) {
   private static final Pattern SECONDS = Pattern.compile("^\\s*(\\d{1,9}\\.\\d{1,9})\\s+");
 
-  /** Of the form {@code 2026-11-21T07:00:02.250Z}; all numbers but the last have fixed places. */
+  /**
+   * Matches {@code 2026-11-21T07:00:02.250Z}; all numbers but the fraction have fixed positions and
+   * widths.
+   */
   private static final Pattern TIME_OF_DAY =
       Pattern.compile(
           "\\d{4}([-/])\\d\\d\\1\\d\\d[T"
               + " ]\\d\\d:\\d\\d:\\d\\d(?:[.,](\\d{1,9}))?(?:Z|\\+00:?00)?\\s*");
 
   private static final int FIRST_COLON = "2026-11-21T07".length();
-  private static final int EARLY = 60;
+  private static final int START_COLUMN_MAX = 60;
   private static final int MILLI_DIGITS = 3;
   private static final int NANO_DIGITS = 9;
 
@@ -45,26 +48,26 @@ record LogTimestamp(long nanos, boolean exact, String text) {
   /**
    * Reads a date and time (UTC) at or near the start of a line.
    *
-   * @param began when the run began
+   * @param runStart when the run began
    */
-  static Optional<LogTimestamp> of(String line, Instant began) {
+  static Optional<LogTimestamp> of(String line, Instant runStart) {
     // Searching the whole of each line with the pattern would take most of the time of a long log.
-    for (int at = 0; at <= EARLY && at + FIRST_COLON < line.length(); at++) {
+    for (int at = 0; at <= START_COLUMN_MAX && at + FIRST_COLON < line.length(); at++) {
       if (line.charAt(at + FIRST_COLON) == ':') {
         Matcher time = TIME_OF_DAY.matcher(line).region(at, line.length());
         if (time.lookingAt()) {
-          return parse(line, time, began);
+          return parse(line, time, runStart);
         }
       }
     }
     return Optional.empty();
   }
 
-  private static Optional<LogTimestamp> parse(String line, Matcher time, Instant began) {
+  private static Optional<LogTimestamp> parse(String line, Matcher time, Instant runStart) {
     int at = time.start();
     String fraction = time.group(2) == null ? "" : time.group(2);
     try {
-      Instant shown =
+      Instant timestamp =
           LocalDateTime.of(
                   number(line, at, 4),
                   number(line, at + 5, 2),
@@ -76,7 +79,7 @@ record LogTimestamp(long nanos, boolean exact, String text) {
               .toInstant(ZoneOffset.UTC);
       return Optional.of(
           new LogTimestamp(
-              Duration.between(began, shown).toNanos(),
+              Duration.between(runStart, timestamp).toNanos(),
               fraction.length() >= MILLI_DIGITS,
               at == 0 ? line.substring(time.end()) : line));
     } catch (DateTimeException | ArithmeticException e) {

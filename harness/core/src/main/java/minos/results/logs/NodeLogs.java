@@ -25,41 +25,43 @@ import minos.results.RunFolder;
 import minos.results.RunInfo;
 
 /**
- * Reads the logs and events of a run's nodes, with the times of the run; finds nothing if the start
- * of the run is unknown. A line has the time that the node wrote into it, unless the node's clock
- * was wrong: then it has the time at which it arrived, if that is known. A line without any time
- * belongs to the line before it.
+ * Reads the logs and events of a run's nodes, with times relative to the run; finds nothing if the
+ * start of the run is unknown. A line gets the timestamp that the node wrote, unless the node's
+ * clock was wrong: then it gets its arrival time, if known. A line without either gets the time of
+ * the previous line.
  *
- * @param clocks of the nodes, where faults changed them
+ * @param clocks corrects for the node clocks that faults changed
  */
 public record NodeLogs(RunFolder folder, RunInfo info, ClockOffsetCorrection clocks) {
-  private static final int LENGTH_MAX = 300;
+  private static final int LINE_LENGTH_MAX = 300;
 
   /** The maximum number of lines from each log, since nobody reads more. */
-  private static final int KEPT_MAX = 20_000;
+  private static final int LINES_PER_LOG_MAX = 20_000;
 
-  /** The files of a node that are no logs: see {@code nodes/} in docs/reference/results.md. */
-  private static final Pattern NO_LOG = Pattern.compile(".*\\.times|events.*\\.jsonl.*");
+  /** The files of a node that are not logs: see {@code nodes/} in docs/reference/results.md. */
+  private static final Pattern NON_LOG_FILES = Pattern.compile(".*\\.times|events.*\\.jsonl.*");
 
   /** How much earlier than its arrival a line may have been written: programs buffer output. */
-  private static final long BUFFERED_NANOS = 10_000_000_000L;
+  private static final long BUFFER_DELAY_MAX_NANOS = 10_000_000_000L;
 
-  private static final long CLOCKS_AGREE_NANOS = 50_000_000;
+  private static final long CLOCK_TOLERANCE_NANOS = 50_000_000;
 
   /** The time before the first line. */
   private static final long LONG_AGO = Long.MIN_VALUE / 2;
 
   /**
-   * @param nanos since the run began
+   * A line of a node's log.
+   *
+   * @param nanos time since the run began
    */
   public record Line(long nanos, String node, String text) {}
 
   /**
-   * The lines that are wanted.
+   * Selects log lines.
    *
-   * @param candidates a quick test of the text as it is in the file. Times are computed only for
-   *     logs that have such a line
-   * @param lines decides about each candidate, once and in the order of its log
+   * @param candidates a quick test of the raw line. Times are computed only for logs in which a
+   *     line passes it
+   * @param lines the final test; called once for each candidate, in log order
    */
   public record Selection(Predicate<String> candidates, Predicate<Line> lines) {}
 
@@ -85,15 +87,18 @@ public record NodeLogs(RunFolder folder, RunInfo info, ClockOffsetCorrection clo
    * The wanted lines of each log as the node wrote them, in full length, with their timestamps and
    * in their order.
    */
-  public List<List<Line>> wholeLogs(Selection wanted) throws FileAccessException {
+  public List<List<Line>> verbatimLogs(Selection wanted) throws FileAccessException {
     return read(wanted, true);
   }
 
-  /** Passes on such lines one by one, log after log, and keeps none. */
+  /**
+   * Passes the candidate lines to a receiver one by one, log after log, without keeping them in
+   * memory.
+   */
   public void scan(Predicate<String> candidates, Consumer<Line> receiver)
       throws FileAccessException {
     List<List<Line>> unused =
-        wholeLogs(
+        verbatimLogs(
             new Selection(
                 candidates,
                 line -> {
@@ -106,10 +111,10 @@ public record NodeLogs(RunFolder folder, RunInfo info, ClockOffsetCorrection clo
    * Reads each {@code events.jsonl}, and ignores lines that a killed node left incomplete.
    * Containers share the clock of their host, so times agree to about a millisecond.
    *
-   * @param wanted whether a line is wanted
-   * @param kept the same for its event, which has the time in the run
+   * @param lineFilter selects raw lines
+   * @param eventFilter selects the parsed events, whose times are relative to the run
    */
-  public List<Traced> events(Predicate<String> wanted, Predicate<Traced> kept)
+  public List<Traced> events(Predicate<String> lineFilter, Predicate<Traced> eventFilter)
       throws FileAccessException {
     List<Traced> events = new ArrayList<>();
     for (String node : nodes()) {
@@ -117,16 +122,19 @@ public record NodeLogs(RunFolder folder, RunInfo info, ClockOffsetCorrection clo
       if (!Files.exists(file)) {
         continue;
       }
-      Instant began = beganAt(node);
-      long last = LONG_AGO;
+      Instant runStart = runStartOn(node);
+      long lastNanos = LONG_AGO;
       try (LogLineReader in = new LogLineReader(file)) {
         for (String line = in.next(); line != null; line = in.next()) {
           Optional<JsonNode> event =
-              wanted.test(line) ? JsonTrees.tryParse(line) : Optional.empty();
+              lineFilter.test(line) ? JsonTrees.tryParse(line) : Optional.empty();
           if (event.isPresent()) {
-            Instant shown = Instant.ofEpochMilli(event.get().path("time").asLong());
-            last = clocks.corrected(node, Duration.between(began, shown).toNanos(), last);
-            Optional.of(new Traced.Noted(last, node, line)).filter(kept).ifPresent(events::add);
+            Instant timestamp = Instant.ofEpochMilli(event.get().path("time").asLong());
+            lastNanos =
+                clocks.toRunTime(node, Duration.between(runStart, timestamp).toNanos(), lastNanos);
+            Optional.of(new Traced.Noted(lastNanos, node, line))
+                .filter(eventFilter)
+                .ifPresent(events::add);
           }
         }
       } catch (IOException e) {
@@ -137,26 +145,26 @@ public record NodeLogs(RunFolder folder, RunInfo info, ClockOffsetCorrection clo
   }
 
   private List<String> nodes() {
-    return info.loadBegan().isPresent() ? info.test().nodeNames() : List.of();
+    return info.loadStartTime().isPresent() ? info.test().nodeNames() : List.of();
   }
 
   /**
    * The start of the run by the clock of a node's machine, which may be ahead of the one that ran
    * Minos.
    */
-  private Instant beganAt(String node) {
+  private Instant runStartOn(String node) {
     String millis = info.cluster().getOrDefault(NodeClock.OFFSET_FIELD + node, "");
-    return info.loadBegan()
+    return info.loadStartTime()
         .orElseThrow()
         .plusMillis(millis.matches("-?\\d{1,15}") ? Long.parseLong(millis) : 0);
   }
 
-  private List<List<Line>> read(Selection wanted, boolean isWhole) throws FileAccessException {
+  private List<List<Line>> read(Selection wanted, boolean isVerbatim) throws FileAccessException {
     List<List<Line>> logs = new ArrayList<>();
     for (String node : nodes()) {
       for (Path file : files(folder.nodes().resolve(node))) {
         try {
-          logs.add(hasCandidate(file, wanted) ? read(file, node, wanted, isWhole) : List.of());
+          logs.add(hasCandidate(file, wanted) ? read(file, node, wanted, isVerbatim) : List.of());
         } catch (IOException e) {
           throw FileAccessException.reading(file, e);
         }
@@ -170,7 +178,7 @@ public record NodeLogs(RunFolder folder, RunInfo info, ClockOffsetCorrection clo
       return List.of();
     }
     return FileAccessException.readOrThrow(node, Folders::files).stream()
-        .filter(file -> !NO_LOG.matcher(file.getFileName().toString()).matches())
+        .filter(file -> !NON_LOG_FILES.matcher(file.getFileName().toString()).matches())
         .toList();
   }
 
@@ -184,40 +192,46 @@ public record NodeLogs(RunFolder folder, RunInfo info, ClockOffsetCorrection clo
     }
   }
 
-  private List<Line> read(Path file, String node, Selection wanted, boolean isWhole)
+  private List<Line> read(Path file, String node, Selection wanted, boolean isVerbatim)
       throws IOException {
     List<Line> found = new ArrayList<>();
-    Instant began = beganAt(node);
-    long beganHereNanos = Duration.between(Instant.EPOCH, info.loadBegan().orElseThrow()).toNanos();
+    Instant runStart = runStartOn(node);
+    long localStartNanos =
+        Duration.between(Instant.EPOCH, info.loadStartTime().orElseThrow()).toNanos();
     LogArrivalTimes arrivals = LogArrivalTimes.of(file);
-    long last = LONG_AGO;
+    long lastNanos = LONG_AGO;
     OptionalLong lastArrival = OptionalLong.empty();
     try (LogLineReader in = new LogLineReader(file)) {
       for (String line = in.next();
-          line != null && (isWhole || found.size() < KEPT_MAX);
+          line != null && (isVerbatim || found.size() < LINES_PER_LOG_MAX);
           line = in.next()) {
-        Optional<LogTimestamp> written =
+        Optional<LogTimestamp> timestamp =
             info.test().isSimulated()
                 ? LogTimestamp.ofSimulation(line)
-                : LogTimestamp.of(line, began);
+                : LogTimestamp.of(line, runStart);
         OptionalLong micros = arrivals.microsAt(in.position());
         OptionalLong arrival =
             micros.isEmpty()
                 ? micros
-                : OptionalLong.of(micros.getAsLong() * 1_000 - beganHereNanos);
+                : OptionalLong.of(micros.getAsLong() * 1_000 - localStartNanos);
         String text = line;
-        if (written.isPresent() && isRight(node, written.get(), arrival)) {
-          last = clocks.corrected(node, written.get().nanos(), last);
-          text = isWhole ? line : written.get().text();
+        if (timestamp.isPresent() && isTimestampReliable(node, timestamp.get(), arrival)) {
+          lastNanos = clocks.toRunTime(node, timestamp.get().nanos(), lastNanos);
+          text = isVerbatim ? line : timestamp.get().text();
         } else {
-          // The lines of a stack trace arrive together, and after the time of the first one.
-          last = arrival.equals(lastArrival) ? last : arrival.orElse(last);
+          // Lines that arrive together, such as a stack trace, keep the time of the first line,
+          // which precedes their arrival.
+          lastNanos = arrival.equals(lastArrival) ? lastNanos : arrival.orElse(lastNanos);
         }
         lastArrival = arrival;
         if (wanted.candidates().test(line)) {
           String shown =
-              !isWhole && text.length() > LENGTH_MAX ? text.substring(0, LENGTH_MAX) + "…" : text;
-          Optional.of(new Line(last, node, shown)).filter(wanted.lines()).ifPresent(found::add);
+              !isVerbatim && text.length() > LINE_LENGTH_MAX
+                  ? text.substring(0, LINE_LENGTH_MAX) + "…"
+                  : text;
+          Optional.of(new Line(lastNanos, node, shown))
+              .filter(wanted.lines())
+              .ifPresent(found::add);
         }
       }
     }
@@ -227,14 +241,14 @@ public record NodeLogs(RunFolder folder, RunInfo info, ClockOffsetCorrection clo
   /**
    * Whether to use the time that the node wrote, rather than the time at which the line arrived.
    */
-  private boolean isRight(String node, LogTimestamp written, OptionalLong arrival) {
+  private boolean isTimestampReliable(String node, LogTimestamp timestamp, OptionalLong arrival) {
     if (arrival.isEmpty()) {
       return true;
     }
-    long late = arrival.getAsLong() - written.nanos();
-    return written.exact()
-        && clocks.isRight(node, arrival.getAsLong())
-        && late > -CLOCKS_AGREE_NANOS
-        && late < BUFFERED_NANOS;
+    long delayNanos = arrival.getAsLong() - timestamp.nanos();
+    return timestamp.hasMillis()
+        && clocks.wasAccurate(node, arrival.getAsLong())
+        && delayNanos > -CLOCK_TOLERANCE_NANOS
+        && delayNanos < BUFFER_DELAY_MAX_NANOS;
   }
 }

@@ -20,10 +20,10 @@ import org.jspecify.annotations.Nullable;
  */
 final class RunCache {
   /** The first line of the file; its number must change whenever the fields change. */
-  private static final String FIRST_LINE = "minos runs 1";
+  private static final String HEADER = "minos runs 1";
 
   private static final String FILE = ".runs.tsv";
-  private static final int FIELDS = 20;
+  private static final int FIELD_COUNT = 20;
 
   private RunCache() {}
 
@@ -36,11 +36,11 @@ final class RunCache {
     }
     try {
       List<String> lines = Files.readAllLines(file);
-      if (lines.isEmpty() || !lines.getFirst().equals(FIRST_LINE)) {
+      if (lines.isEmpty() || !lines.getFirst().equals(HEADER)) {
         return summaries;
       }
       for (String line : lines.subList(1, lines.size())) {
-        RunSummary summary = parsed(line);
+        RunSummary summary = parseLine(line);
         summaries.put(summary.path(), summary);
       }
       return summaries;
@@ -52,9 +52,9 @@ final class RunCache {
   /** Writes the cache if possible; without it, listing runs takes longer. */
   static void write(Path results, Collection<RunSummary> summaries) {
     try {
-      Path draft = Files.createTempFile(results, FILE, ".tmp");
-      try (BufferedWriter out = Files.newBufferedWriter(draft)) {
-        out.write(FIRST_LINE);
+      Path temporary = Files.createTempFile(results, FILE, ".tmp");
+      try (BufferedWriter out = Files.newBufferedWriter(temporary)) {
+        out.write(HEADER);
         for (RunSummary summary : summaries) {
           if (summary.isReadable()) { // another version may be able to read it
             out.write('\n');
@@ -62,9 +62,9 @@ final class RunCache {
           }
         }
       }
-      Files.move(draft, results.resolve(FILE), StandardCopyOption.REPLACE_EXISTING);
+      Files.move(temporary, results.resolve(FILE), StandardCopyOption.REPLACE_EXISTING);
     } catch (IOException e) {
-      // No cache, then.
+      // The cache is optional.
     }
   }
 
@@ -79,40 +79,40 @@ final class RunCache {
   /**
    * @throws IllegalArgumentException if the line is invalid
    */
-  private static RunSummary parsed(String line) {
+  private static RunSummary parseLine(String line) {
     List<String> fields = List.of(line.split("\t", -1));
-    if (fields.size() != FIELDS) {
+    if (fields.size() != FIELD_COUNT) {
       throw new IllegalArgumentException(fields.size() + " fields");
     }
-    Iterator<String> next = fields.iterator();
+    Iterator<String> values = fields.iterator();
     return new RunSummary(
-        next.next(),
-        Long.parseLong(next.next()),
-        next.next(),
+        values.next(),
+        Long.parseLong(values.next()),
+        values.next(),
         new RunSummary.Tested(
-            next.next(),
-            next.next(),
-            next.next(),
-            Integer.parseInt(next.next()),
-            next.next(),
-            next.next(),
-            Long.parseLong(next.next()),
-            next.next()),
-        new RunSummary.Outcome(next.next(), next.next(), next.next()),
+            values.next(),
+            values.next(),
+            values.next(),
+            Integer.parseInt(values.next()),
+            values.next(),
+            values.next(),
+            Long.parseLong(values.next()),
+            values.next()),
+        new RunSummary.Outcome(values.next(), values.next(), values.next()),
         new RunSummary.Figures(
-            Long.parseLong(next.next()),
-            share(next.next()),
-            nanos(next.next()),
-            nanos(next.next()),
-            nanos(next.next()),
-            Long.parseLong(next.next())));
+            Long.parseLong(values.next()),
+            doubleOrNull(values.next()),
+            longOrNull(values.next()),
+            longOrNull(values.next()),
+            longOrNull(values.next()),
+            Long.parseLong(values.next())));
   }
 
-  private static @Nullable Double share(String text) {
+  private static @Nullable Double doubleOrNull(String text) {
     return text.isEmpty() ? null : Double.valueOf(text);
   }
 
-  private static @Nullable Long nanos(String text) {
+  private static @Nullable Long longOrNull(String text) {
     return text.isEmpty() ? null : Long.valueOf(text);
   }
 }

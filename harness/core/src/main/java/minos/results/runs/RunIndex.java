@@ -23,15 +23,15 @@ import minos.results.RunFolder;
 public final class RunIndex {
 
   private final Path results;
-  private Map<String, RunSummary> known = new HashMap<>();
-  private boolean read;
+  private Map<String, RunSummary> cachedByPath = new HashMap<>();
+  private boolean isCacheLoaded;
 
   public RunIndex(Path results) {
     this.results = results;
   }
 
   /** A folder that may hold a run. */
-  private record Found(String path, long modified) {}
+  private record CandidateFolder(String path, long modified) {}
 
   /**
    * All current runs, the newest first.
@@ -39,46 +39,46 @@ public final class RunIndex {
    * @throws FileAccessException if the folder exists and cannot be read
    */
   public synchronized List<RunSummary> runs() throws FileAccessException {
-    // In parallel, because both take equally long if there are many runs.
-    CompletableFuture<Map<String, RunSummary>> before =
-        read
-            ? CompletableFuture.completedFuture(known)
+    // Read the cache while scanning the folders: with many runs, both take equally long.
+    CompletableFuture<Map<String, RunSummary>> cacheLoad =
+        isCacheLoaded
+            ? CompletableFuture.completedFuture(cachedByPath)
             : CompletableFuture.supplyAsync(() -> RunCache.read(results));
-    List<Found> found = found();
-    known = before.join();
-    read = true;
-    Map<String, RunSummary> now = new HashMap<>();
-    List<Found> fresh = new ArrayList<>();
-    for (Found each : found) {
-      RunSummary kept = known.get(each.path());
-      if (kept != null && kept.modified() == each.modified()) {
-        now.put(each.path(), kept);
+    List<CandidateFolder> found = scanFolders();
+    cachedByPath = cacheLoad.join();
+    isCacheLoaded = true;
+    Map<String, RunSummary> current = new HashMap<>();
+    List<CandidateFolder> uncached = new ArrayList<>();
+    for (CandidateFolder each : found) {
+      RunSummary cached = cachedByPath.get(each.path());
+      if (cached != null && cached.modified() == each.modified()) {
+        current.put(each.path(), cached);
       } else {
-        fresh.add(each);
+        uncached.add(each);
       }
     }
-    fresh.parallelStream()
+    uncached.parallelStream()
         .map(each -> RunSummaryReader.of(results, each.path(), each.modified()))
         .flatMap(Optional::stream)
         .toList()
-        .forEach(summary -> now.put(summary.path(), summary));
-    boolean changed = !fresh.isEmpty() || now.size() != known.size();
-    known = now;
+        .forEach(summary -> current.put(summary.path(), summary));
+    boolean changed = !uncached.isEmpty() || current.size() != cachedByPath.size();
+    cachedByPath = current;
     if (changed) {
-      RunCache.write(results, now.values());
+      RunCache.write(results, current.values());
     }
-    return now.values().stream()
+    return current.values().stream()
         .sorted(
             Comparator.comparing(RunSummary::started).thenComparing(RunSummary::path).reversed())
         .toList();
   }
 
   /**
-   * Finds run folders: those named by a time inside a test's folder, and those with a run.json
-   * directly in the results folder.
+   * Finds run folders: folders with a timestamp name inside a test's folder, and direct children of
+   * the results folder that contain a run.json.
    */
-  private List<Found> found() throws FileAccessException {
-    List<Found> found = new ArrayList<>();
+  private List<CandidateFolder> scanFolders() throws FileAccessException {
+    List<CandidateFolder> found = new ArrayList<>();
     try {
       for (Path test : RunFolder.foldersIn(results)) {
         if (Files.exists(test.resolve("run.json"))) {
@@ -93,7 +93,7 @@ public final class RunIndex {
     return found;
   }
 
-  private void addAll(Path test, List<Found> found) throws IOException {
+  private void addAll(Path test, List<CandidateFolder> found) throws IOException {
     String parent = test.getFileName() + "/";
     try (DirectoryStream<Path> runs = Files.newDirectoryStream(test)) {
       for (Path run : runs) {
@@ -104,27 +104,30 @@ public final class RunIndex {
     }
   }
 
-  private static void add(String parent, Path run, List<Found> found) throws IOException {
+  private static void add(String parent, Path run, List<CandidateFolder> found) throws IOException {
     BasicFileAttributes attributes =
         Files.readAttributes(run, BasicFileAttributes.class, LinkOption.NOFOLLOW_LINKS);
     if (attributes.isDirectory()) {
-      found.add(new Found(parent + run.getFileName(), attributes.lastModifiedTime().toMillis()));
+      found.add(
+          new CandidateFolder(
+              parent + run.getFileName(), attributes.lastModifiedTime().toMillis()));
     }
   }
 
   /**
-   * The latest runs of the same test that began before this one, the newest first.
+   * The latest runs of the same test that began before the given run, the newest first.
    *
-   * @param most maximum number
+   * @param maxCount maximum number of runs
    */
-  public static List<RunSummary> before(RunFolder run, int most) throws FileAccessException {
+  public static List<RunSummary> runsBefore(RunFolder run, int maxCount)
+      throws FileAccessException {
     Path folder = run.path().toAbsolutePath();
     Path test = Optional.ofNullable(folder.getParent()).orElse(folder);
-    String own = folder.getFileName().toString();
+    String runName = folder.getFileName().toString();
     return RunFolder.foldersIn(test).reversed().stream()
-        .filter(
-            other -> RunFolder.isRun(other) && other.getFileName().toString().compareTo(own) < 0)
-        .limit(most)
+        .filter(other ->
+            RunFolder.isRun(other) && other.getFileName().toString().compareTo(runName) < 0)
+        .limit(maxCount)
         .map(other -> RunSummaryReader.of(test, other.getFileName().toString(), 0))
         .flatMap(Optional::stream)
         .toList();

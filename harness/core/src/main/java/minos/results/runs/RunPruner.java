@@ -15,10 +15,10 @@ import minos.results.RunFolder;
 
 /** Removes old runs until a results folder is within its limits; failed runs last. */
 public record RunPruner(Path results, Instant now) {
-  /** A run without a verdict may still be active if it was written to so recently. */
-  private static final Duration MAY_GO_ON = Duration.ofMinutes(15);
+  /** A run without a verdict may still be active if it was written to within this time. */
+  private static final Duration ACTIVE_WINDOW = Duration.ofMinutes(15);
 
-  private static final Map<String, Integer> FIRST_TO_GO =
+  private static final Map<String, Integer> REMOVAL_ORDER =
       Map.of(
           "valid",
           0,
@@ -42,7 +42,7 @@ public record RunPruner(Path results, Instant now) {
   public record Limits(String since, long runs, long bytes) {}
 
   /** A run to remove, and its size. */
-  public record Removed(RunSummary run, long bytes) {}
+  public record Removal(RunSummary run, long bytes) {}
 
   /**
    * Chooses the runs to remove: the oldest valid ones first, then unfinished and unknown ones, and
@@ -50,7 +50,7 @@ public record RunPruner(Path results, Instant now) {
    *
    * @param candidates the runs that may be removed
    */
-  public List<Removed> choose(List<RunSummary> all, List<RunSummary> candidates, Limits limits)
+  public List<Removal> choose(List<RunSummary> all, List<RunSummary> candidates, Limits limits)
       throws FileAccessException {
     boolean countsBytes = limits.bytes() < Long.MAX_VALUE;
     long runs = all.size();
@@ -60,16 +60,16 @@ public record RunPruner(Path results, Instant now) {
         bytes += size(run);
       }
     }
-    List<Removed> removed = new ArrayList<>();
-    for (RunSummary run : inOrder(candidates, limits)) {
+    List<Removal> removals = new ArrayList<>();
+    for (RunSummary run : inRemovalOrder(candidates, limits)) {
       if (isTooOld(run, limits) || runs > limits.runs() || bytes > limits.bytes()) {
         long size = size(run);
-        removed.add(new Removed(run, size));
+        removals.add(new Removal(run, size));
         runs--;
         bytes -= countsBytes ? size : 0;
       }
     }
-    return removed;
+    return removals;
   }
 
   private static boolean isTooOld(RunSummary run, Limits limits) {
@@ -77,13 +77,13 @@ public record RunPruner(Path results, Instant now) {
   }
 
   /** Runs that are too old come first: they are removed anyway. */
-  private List<RunSummary> inOrder(List<RunSummary> candidates, Limits limits) {
+  private List<RunSummary> inRemovalOrder(List<RunSummary> candidates, Limits limits) {
     return candidates.stream()
         .filter(run -> RunFolder.isRun(results.resolve(run.path())))
         .filter(run -> !mayBeActive(run))
         .sorted(
             Comparator.comparing((RunSummary run) -> !isTooOld(run, limits))
-                .thenComparing(run -> FIRST_TO_GO.getOrDefault(run.outcome().verdict(), 2))
+                .thenComparing(run -> REMOVAL_ORDER.getOrDefault(run.outcome().verdict(), 2))
                 .thenComparing(RunSummary::started))
         .toList();
   }
@@ -95,7 +95,7 @@ public record RunPruner(Path results, Instant now) {
     Path history = results.resolve(run.path()).resolve("history.jsonl");
     try {
       Path written = Files.exists(history) ? history : results.resolve(run.path());
-      return Files.getLastModifiedTime(written).toInstant().plus(MAY_GO_ON).isAfter(now);
+      return Files.getLastModifiedTime(written).toInstant().plus(ACTIVE_WINDOW).isAfter(now);
     } catch (IOException e) {
       return true;
     }
@@ -115,8 +115,8 @@ public record RunPruner(Path results, Instant now) {
   }
 
   /** Deletes the runs, and the empty folders and broken links that they leave. */
-  public void remove(List<Removed> removed) throws FileAccessException {
-    for (Removed each : removed) {
+  public void remove(List<Removal> removals) throws FileAccessException {
+    for (Removal each : removals) {
       Path folder = results.resolve(each.run().path());
       try {
         Folders.delete(folder);
@@ -124,16 +124,16 @@ public record RunPruner(Path results, Instant now) {
         throw FileAccessException.writing(folder, e);
       }
     }
-    removed.stream()
+    removals.stream()
         .map(each -> results.resolve(each.run().path()).resolveSibling(""))
         .distinct()
         .filter(test -> !test.equals(results))
         .forEach(RunPruner::removeIfEmpty);
-    dropDangling(results.resolve(RunFolder.LATEST));
+    deleteDanglingLink(results.resolve(RunFolder.LATEST));
   }
 
   private static void removeIfEmpty(Path test) {
-    dropDangling(test.resolve(RunFolder.LATEST));
+    deleteDanglingLink(test.resolve(RunFolder.LATEST));
     try {
       Files.delete(test);
     } catch (IOException e) {
@@ -145,7 +145,7 @@ public record RunPruner(Path results, Instant now) {
    * Deletes a symbolic link whose target is missing; without the link, readers find the newest run
    * by its name.
    */
-  private static void dropDangling(Path link) {
+  private static void deleteDanglingLink(Path link) {
     try {
       if (Files.isSymbolicLink(link) && !Files.exists(link)) {
         Files.delete(link);

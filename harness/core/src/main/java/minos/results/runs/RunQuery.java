@@ -11,14 +11,14 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Selects and sorts runs. Every word of the query must match: {@code field=value} the field, {@code
- * field!=value} not the field, any other word anything in the summary. A value matches any part of
- * the field, but {@code verdict}, {@code in} and {@code seed} must be equal, and {@code since}
- * takes a time or its beginning, such as {@code 2026-11-20}.
+ * Selects and sorts runs. A run must match every term: {@code field=value} requires the field to
+ * match, {@code field!=value} requires it not to, and any other term is searched for in the
+ * summary. A value matches as a substring, but {@code verdict}, {@code in} and {@code seed} must be
+ * equal, and {@code since} takes a time or a prefix of one, such as {@code 2026-11-20}.
  *
- * @param descending whether the largest come first
+ * @param descending whether the largest values come first
  */
-public record RunQuery(List<String> words, String sort, boolean descending) {
+public record RunQuery(List<String> terms, String sort, boolean descending) {
   /** A field to sort by; runs without a value come last. */
   private record Sort<T extends Comparable<T>>(
       String name, Function<RunSummary, ? extends @Nullable T> value) {
@@ -47,7 +47,7 @@ public record RunQuery(List<String> words, String sort, boolean descending) {
           new Sort<Long>("seen", run -> run.figures().seenNanos()),
           new Sort<String>("rule", run -> run.outcome().rule()));
 
-  private static final Map<String, Function<RunSummary, String>> FIELDS =
+  private static final Map<String, Function<RunSummary, String>> SUBSTRING_FIELDS =
       Map.of(
           "system", run -> run.tested().system(),
           "workload", run -> run.tested().workload(),
@@ -58,7 +58,7 @@ public record RunQuery(List<String> words, String sort, boolean descending) {
           "version", run -> run.tested().version(),
           "path", RunSummary::path);
 
-  private static final Map<String, Function<RunSummary, String>> EXACT =
+  private static final Map<String, Function<RunSummary, String>> EXACT_FIELDS =
       Map.of(
           "verdict", run -> run.outcome().verdict(),
           "in", run -> run.tested().world(),
@@ -67,23 +67,25 @@ public record RunQuery(List<String> words, String sort, boolean descending) {
   private static final String SINCE = "since";
 
   /**
-   * @param text words between spaces
-   * @param order one of {@link #SORTS}, with a leading dash for the largest first; empty for the
+   * Parses a query.
+   *
+   * @param text terms separated by spaces
+   * @param order one of {@link #SORTS}, with a leading dash for descending order; empty for the
    *     newest first
-   * @throws IllegalArgumentException with a message of one line if a field or the order is unknown
+   * @throws IllegalArgumentException with a one-line message if a field or the order is unknown
    */
   public static RunQuery parse(String text, String order) {
-    List<String> words =
-        Stream.of(text.strip().split("\\s+", -1)).filter(word -> !word.isEmpty()).toList();
-    words.forEach(RunQuery::requireKnownField);
-    String asked = order.isEmpty() ? "-started" : order;
-    String sort = asked.startsWith("-") ? asked.substring(1) : asked;
+    List<String> terms =
+        Stream.of(text.strip().split("\\s+", -1)).filter(term -> !term.isEmpty()).toList();
+    terms.forEach(RunQuery::requireKnownField);
+    String effectiveOrder = order.isEmpty() ? "-started" : order;
+    String sort = effectiveOrder.startsWith("-") ? effectiveOrder.substring(1) : effectiveOrder;
     requireKnownSort(sort);
-    return new RunQuery(words, sort, asked.startsWith("-"));
+    return new RunQuery(terms, sort, effectiveOrder.startsWith("-"));
   }
 
-  private static void requireKnownField(String word) {
-    Predicate<RunSummary> unused = predicate(word);
+  private static void requireKnownField(String term) {
+    Predicate<RunSummary> unused = predicate(term);
   }
 
   private static void requireKnownSort(String sort) {
@@ -98,47 +100,47 @@ public record RunQuery(List<String> words, String sort, boolean descending) {
    * Returns the matching runs in the requested order; runs without a value in the sorted field come
    * last.
    */
-  public List<RunSummary> of(List<RunSummary> runs) {
+  public List<RunSummary> select(List<RunSummary> runs) {
     Predicate<RunSummary> all =
-        words.stream().map(RunQuery::predicate).reduce(run -> true, Predicate::and);
+        terms.stream().map(RunQuery::predicate).reduce(run -> true, Predicate::and);
     Sort<?> field = SORTS.stream().filter(it -> it.name().equals(sort)).findFirst().orElseThrow();
     return runs.stream().filter(all).sorted(field.comparator(descending)).toList();
   }
 
-  private static Predicate<RunSummary> predicate(String word) {
-    int equals = word.indexOf('=');
+  private static Predicate<RunSummary> predicate(String term) {
+    int equals = term.indexOf('=');
     if (equals <= 0) {
-      String wanted = word.toLowerCase(Locale.ROOT);
-      return run -> line(run).contains(wanted);
+      String wanted = term.toLowerCase(Locale.ROOT);
+      return run -> searchableText(run).contains(wanted);
     }
-    boolean not = word.charAt(equals - 1) == '!';
-    String field = word.substring(0, equals - (not ? 1 : 0));
-    String value = word.substring(equals + 1);
-    Predicate<RunSummary> fits = fits(field, value);
-    return not ? fits.negate() : fits;
+    boolean isNegated = term.charAt(equals - 1) == '!';
+    String field = term.substring(0, equals - (isNegated ? 1 : 0));
+    String value = term.substring(equals + 1);
+    Predicate<RunSummary> fieldMatches = fieldMatches(field, value);
+    return isNegated ? fieldMatches.negate() : fieldMatches;
   }
 
-  private static Predicate<RunSummary> fits(String field, String value) {
+  private static Predicate<RunSummary> fieldMatches(String field, String value) {
     if (field.equals(SINCE)) {
       return run -> run.started().compareTo(value) >= 0;
     }
-    Function<RunSummary, String> exact = EXACT.get(field);
+    Function<RunSummary, String> exact = EXACT_FIELDS.get(field);
     if (exact != null) {
       return run -> exact.apply(run).equals(value);
     }
-    Function<RunSummary, String> part = FIELDS.get(field);
-    if (part == null) {
-      List<String> names = new ArrayList<>(FIELDS.keySet());
-      names.addAll(EXACT.keySet());
+    Function<RunSummary, String> substringField = SUBSTRING_FIELDS.get(field);
+    if (substringField == null) {
+      List<String> names = new ArrayList<>(SUBSTRING_FIELDS.keySet());
+      names.addAll(EXACT_FIELDS.keySet());
       names.add(SINCE);
       names.sort(Comparator.naturalOrder());
       throw new IllegalArgumentException(
           "runs have no field '" + field + "'; use one of " + String.join(", ", names));
     }
-    return run -> part.apply(run).contains(value);
+    return run -> substringField.apply(run).contains(value);
   }
 
-  private static String line(RunSummary run) {
+  private static String searchableText(RunSummary run) {
     return String.join(
             " ",
             run.path(),

@@ -7,11 +7,11 @@ import minos.results.RunFolder;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The summary of a run. What older or aborted runs lack is empty or null.
+ * The summary of a run. Values that older or aborted runs lack are empty or null.
  *
- * @param path of the folder, relative to the results, with slashes
+ * @param path the run's folder, relative to the results folder, with slashes
  * @param modified when a file was last added or removed, in milliseconds since 1970
- * @param started in ISO form, UTC
+ * @param started the start time in ISO form, UTC
  */
 public record RunSummary(
     String path, long modified, String started, Tested tested, Outcome outcome, Figures figures) {
@@ -25,9 +25,9 @@ public record RunSummary(
    * What a run tested.
    *
    * @param world {@code sim}, {@code docker} or {@code process}
-   * @param faults labels, with commas
-   * @param flaws ids, with commas
-   * @param version of Minos
+   * @param faults comma-separated labels
+   * @param flaws comma-separated ids
+   * @param version the Minos version
    */
   public record Tested(
       String system,
@@ -64,8 +64,9 @@ public record RunSummary(
    * The measured values of a run.
    *
    * @param ops number of client operations; 0 if unknown
-   * @param availability a share, see {@code figures.json}
-   * @param recoveryNanos longest recovery from a fault; null also if there was one without recovery
+   * @param availability a fraction, see {@code figures.json}
+   * @param recoveryNanos longest recovery from a fault; also null if the store never recovered from
+   *     some fault
    * @param seenNanos when the contradiction was complete, since the run began
    */
   public record Figures(
@@ -105,10 +106,7 @@ public record RunSummary(
     return !outcome.verdict().equals(UNREADABLE);
   }
 
-  /**
-   * All values by name, in the order in which {@code .runs.tsv} and {@code results --json} have
-   * them.
-   */
+  /** All values by name, in the order of {@code .runs.tsv} and {@code results --json}. */
   public Map<String, @Nullable Object> fields() {
     Map<String, @Nullable Object> fields = new LinkedHashMap<>();
     fields.put("path", path);

@@ -16,12 +16,14 @@ import org.jspecify.annotations.Nullable;
 
 /** Reads the summary of a run from its folder, without its history. */
 final class RunSummaryReader {
-  private static final int WHY_MAX = 300;
+  private static final int REASON_LENGTH_MAX = 300;
 
   private RunSummaryReader() {}
 
   /**
-   * @param path of the folder, relative to the results
+   * Reads the summary of one run.
+   *
+   * @param path the run's folder, relative to the results folder
    * @return empty if the folder has no {@code run.json}
    */
   static Optional<RunSummary> of(Path results, String path, long modified) {
@@ -41,7 +43,7 @@ final class RunSummaryReader {
     }
   }
 
-  /** A missing node if there is no such file. */
+  /** Returns Jackson's missing node if the file does not exist. */
   private static JsonNode read(StoredJsonFormat format, Path folder) throws IOException {
     Path file = folder.resolve(format.file());
     return Files.exists(file)
@@ -70,24 +72,24 @@ final class RunSummaryReader {
             test.path("workload").asText(),
             test.path("in").asText(),
             test.path("nodes").asInt(),
-            String.join(",", JsonTrees.texts(test.path("faults"))),
-            String.join(",", JsonTrees.texts(test.path("flaws"))),
+            String.join(",", JsonTrees.strings(test.path("faults"))),
+            String.join(",", JsonTrees.strings(test.path("flaws"))),
             test.path("seed").asLong(),
             run.path("versions").path("minos").asText()),
         new RunSummary.Outcome(
             verdict.isMissingNode() ? RunSummary.UNFINISHED : verdict.path("verdict").asText(),
-            why.length() <= WHY_MAX ? why : why.substring(0, WHY_MAX) + "…",
+            why.length() <= REASON_LENGTH_MAX ? why : why.substring(0, REASON_LENGTH_MAX) + "…",
             contradiction.path("rule").asText(failure)),
         new RunSummary.Figures(
             figures.path("ops").asLong(),
             figures.hasNonNull("availability") ? figures.path("availability").asDouble() : null,
             JsonTrees.longOrNull(figures, "p99Nanos"),
-            recovery(figures.path("faults")),
+            longestRecoveryNanos(figures.path("faults")),
             JsonTrees.longOrNull(contradiction, "seenNanos"),
             verdict.path("checkMillis").asLong()));
   }
 
-  private static @Nullable Long recovery(JsonNode faults) {
+  private static @Nullable Long longestRecoveryNanos(JsonNode faults) {
     Long longest = null;
     for (JsonNode fault : faults) {
       Long nanos = JsonTrees.longOrNull(fault, "recoveryNanos");

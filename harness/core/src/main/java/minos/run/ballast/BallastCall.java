@@ -10,31 +10,33 @@ import minos.history.Operation;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An operation on ballast that has ended, without its value.
+ * A completed ballast operation, without its value.
  *
- * @param from nanoseconds since the run began
+ * @param startNanos the start time, in nanoseconds since the run began
  * @param exchange see {@link Op#EXCHANGE}
  */
-record BallastCall(String node, long from, long to, Op.Type outcome, Optional<Object> exchange) {
-  static BallastCall of(String node, long from, long to, Completion completion) {
+record BallastCall(
+    String node, long startNanos, long endNanos, Op.Type outcome, Optional<Object> exchange) {
+  static BallastCall of(String node, long startNanos, long endNanos, Completion completion) {
     return new BallastCall(
         node,
-        from,
-        to,
+        startNanos,
+        endNanos,
         completion.type(),
         Optional.ofNullable(completion.extra().get(Op.EXCHANGE)));
   }
 
   BallastCall withoutExchange() {
-    return new BallastCall(node, from, to, outcome, Optional.empty());
+    return new BallastCall(node, startNanos, endNanos, outcome, Optional.empty());
   }
 
   Operation operation(long index, int process, Invocation request, @Nullable Object result) {
     Map<String, Object> extra = new HashMap<>(Map.of("node", node));
     exchange.ifPresent(it -> extra.put(Op.EXCHANGE, it));
     return new Operation(
-        request.op(index, from, process),
+        request.op(index, startNanos, process),
         Optional.of(
-            new Op(index + 1, to, process, outcome, request.f(), request.key(), result, extra)));
+            new Op(
+                index + 1, endNanos, process, outcome, request.f(), request.key(), result, extra)));
   }
 }

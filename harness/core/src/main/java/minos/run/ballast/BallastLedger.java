@@ -14,26 +14,26 @@ import minos.run.ballast.WrongBallast.Rule;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Knows what each key of ballast may hold. A key has one change at a time, and none after one of
- * unknown outcome, so it has at most two possible states. Pure.
+ * Tracks what each ballast key may hold. A key has at most one pending change, and is never changed
+ * again after an unknown outcome, so it has at most two possible states. Pure.
  */
 final class BallastLedger {
   /** Far above the keys of workloads, and within the range that a run has in an attached store. */
   static final long FIRST_KEY = 4_000_000;
 
-  private static final BallastCall UNDER_WAY =
+  private static final BallastCall IN_FLIGHT =
       new BallastCall("", 0, 0, Op.Type.INVOKE, Optional.empty());
 
   private final List<Key> keys = new ArrayList<>();
 
-  /** By their version, less one. */
+  /** All writes, indexed by version minus one. */
   private final List<Change> writes = new ArrayList<>();
 
   /** A write or a delete. */
   static final class Change {
     private final Key key;
     private final Optional<BallastValue> value;
-    private BallastCall call = UNDER_WAY;
+    private BallastCall call = IN_FLIGHT;
 
     private Change(Key key, Optional<BallastValue> value) {
       this.key = key;
@@ -51,28 +51,29 @@ final class BallastLedger {
     void end(BallastCall ended) {
       call = ended;
       if (ended.outcome() == Op.Type.OK) {
-        if (key.acknowledged != null && !key.wasWrong) {
-          // A long run overwrites a million values.
+        if (key.acknowledged != null && !key.hadWrongRead) {
+          // Saves memory: a long run overwrites a million values.
           key.acknowledged.call = key.acknowledged.call.withoutExchange();
         }
         key.acknowledged = this;
       }
       if (ended.outcome() != Op.Type.INFO) {
-        key.open = null;
+        key.pending = null;
       }
     }
 
-    private boolean explains(@Nullable Object found) {
-      return value.map(it -> it.matches(found)).orElse(found == null);
+    private boolean explains(@Nullable Object readValue) {
+      return value.map(it -> it.matches(readValue)).orElse(readValue == null);
     }
 
     private Depth.Answer answer() {
-      return new Depth.Answer(call.to(), request().f() + " of ballast at " + call.node() + ": ok");
+      return new Depth.Answer(
+          call.endNanos(), request().f() + " of ballast at " + call.node() + ": ok");
     }
 
     private String describe() {
       return value.map(it -> BallastValue.describe(it.content())).orElse("its deletion")
-          + String.format(Locale.ROOT, " at %.1f s", call.to() / 1e9);
+          + String.format(Locale.ROOT, " at %.1f s", call.endNanos() / 1e9);
     }
   }
 
@@ -81,11 +82,11 @@ final class BallastLedger {
     private final long number;
     private @Nullable Change acknowledged;
 
-    /** Under way, or of unknown outcome. */
-    private @Nullable Change open;
+    /** The change that is in flight, or whose outcome is unknown. */
+    private @Nullable Change pending;
 
     private int readers;
-    private boolean wasWrong;
+    private boolean hadWrongRead;
 
     private Key(long number) {
       this.number = number;
@@ -96,14 +97,14 @@ final class BallastLedger {
     }
 
     boolean mayChange() {
-      return open == null && readers == 0;
+      return pending == null && readers == 0;
     }
 
     boolean mayBeRead() {
-      return open == null || open.call.outcome() == Op.Type.INFO;
+      return pending == null || pending.call.outcome() == Op.Type.INFO;
     }
 
-    /** Keeps changes away until {@link #endRead}. */
+    /** Returns a read request, and blocks changes to this key until {@link #endRead}. */
     Invocation beginRead() {
       readers++;
       return BallastValue.read(number);
@@ -124,66 +125,79 @@ final class BallastLedger {
   }
 
   /**
-   * @param bytes see {@link BallastValue}
+   * Registers a new write as the key's pending change.
+   *
+   * @param bytes the size of the value; see {@link BallastValue}
    */
   Change write(Key key, int bytes) {
-    key.open = new Change(key, Optional.of(new BallastValue(key.number, writes.size() + 1, bytes)));
-    writes.add(key.open);
-    return key.open;
+    key.pending =
+        new Change(key, Optional.of(new BallastValue(key.number, writes.size() + 1, bytes)));
+    writes.add(key.pending);
+    return key.pending;
   }
 
   Change delete(Key key) {
-    key.open = new Change(key, Optional.empty());
-    return key.open;
+    key.pending = new Change(key, Optional.empty());
+    return key.pending;
   }
 
   /** Compares the result of a read with what the key may hold; empty if it is right. */
-  Optional<WrongBallast> check(Key key, @Nullable Object found, BallastCall read) {
-    Change last = key.acknowledged;
-    if ((last == null ? found == null : last.explains(found))
-        || (key.open != null && key.open.explains(found))) {
+  Optional<WrongBallast> check(Key key, @Nullable Object readValue, BallastCall read) {
+    Change lastAcknowledged = key.acknowledged;
+    if ((lastAcknowledged == null ? readValue == null : lastAcknowledged.explains(readValue))
+        || (key.pending != null && key.pending.explains(readValue))) {
       return Optional.empty();
     }
-    key.wasWrong = true;
-    Optional<Change> source = source(key, found);
-    boolean wasRefused = source.filter(write -> write.call.outcome() == Op.Type.FAIL).isPresent();
+    key.hadWrongRead = true;
+    Optional<Change> sourceWrite = sourceWrite(key, readValue);
+    boolean wasRefused =
+        sourceWrite.filter(write -> write.call.outcome() == Op.Type.FAIL).isPresent();
     String origin =
-        source
+        sourceWrite
             .map(write ->
                 wasRefused ? ", which " + write.call.node() + " had refused" : ", an older value")
-            .orElse(found == null ? "" : ", which nobody wrote there");
+            .orElse(readValue == null ? "" : ", which nobody wrote there");
     String sentence =
         String.format(
             Locale.ROOT,
             "at %.1f s, %s returned %s%s; %s.",
-            read.to() / 1e9,
+            read.endNanos() / 1e9,
             read.node(),
-            BallastValue.describe(found),
+            BallastValue.describe(readValue),
             origin,
-            last == null
+            lastAcknowledged == null
                 ? "no write was acknowledged"
-                : last.call.node() + " had acknowledged " + last.describe());
+                : lastAcknowledged.call.node()
+                    + " had acknowledged "
+                    + lastAcknowledged.describe());
     List<Depth.Answer> answers = new ArrayList<>();
-    Optional.ofNullable(last).ifPresent(it -> answers.add(it.answer()));
+    Optional.ofNullable(lastAcknowledged).ifPresent(it -> answers.add(it.answer()));
     answers.add(
         new Depth.Answer(
-            read.to(), "read of ballast at " + read.node() + ": " + BallastValue.describe(found)));
-    boolean isDamaged = found != null && source.isEmpty();
+            read.endNanos(),
+            "read of ballast at " + read.node() + ": " + BallastValue.describe(readValue)));
+    boolean isDamaged = readValue != null && sourceWrite.isEmpty();
     Rule rule = isDamaged ? Rule.DAMAGED : wasRefused ? Rule.REFUSED : Rule.LOST;
     List<Change> changes =
-        Stream.concat(source.stream(), Stream.ofNullable(last))
-            .sorted(Comparator.comparingLong(change -> change.call.from()))
+        Stream.concat(sourceWrite.stream(), Stream.ofNullable(lastAcknowledged))
+            .sorted(Comparator.comparingLong(change -> change.call.startNanos()))
             .toList();
     return Optional.of(
         new WrongBallast(
-            rule, key.number, changes, read, BallastValue.abbreviate(found), sentence, answers));
+            rule,
+            key.number,
+            changes,
+            read,
+            BallastValue.abbreviate(readValue),
+            sentence,
+            answers));
   }
 
-  private Optional<Change> source(Key key, @Nullable Object found) {
-    int version = found == null ? 0 : BallastValue.versionOf(found).orElse(0);
+  private Optional<Change> sourceWrite(Key key, @Nullable Object readValue) {
+    int version = readValue == null ? 0 : BallastValue.versionOf(readValue).orElse(0);
     return version < 1 || version > writes.size()
         ? Optional.empty()
         : Optional.of(writes.get(version - 1))
-            .filter(write -> write.key.number == key.number && write.explains(found));
+            .filter(write -> write.key.number == key.number && write.explains(readValue));
   }
 }

@@ -22,22 +22,22 @@ import minos.time.Time;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes ballast as fast as the store takes it, and meanwhile reads old keys at each node. None of
- * this is in the history; the {@link BallastLedger} checks each result at once. Used on the run's
- * event loop.
+ * Writes ballast as fast as the store accepts it, and meanwhile reads old keys at each node. None
+ * of this is in the history; the {@link BallastLedger} checks each result at once. Used on the
+ * run's event loop.
  */
 public final class BallastLoad implements AutoCloseable {
   private static final long MILLISECOND = 1_000_000;
   private static final long RETRY_NANOS = 50 * MILLISECOND;
   private static final long PAUSE_MAX_NANOS = 500 * MILLISECOND;
 
-  /** Answers within this time are prompt for any store, however fast its best one was. */
-  private static final long PROMPT_NANOS = 2 * MILLISECOND;
+  /** A latency up to this never counts as slow, however low the store's best latency was. */
+  private static final long LATENCY_SLACK_NANOS = 2 * MILLISECOND;
 
-  /** How many keys a node is asked for at once, when it has come back or begun to lead. */
-  private static final int INSPECTED_KEYS = 100;
+  /** How many keys are read from a node in a burst after it has come back or become leader. */
+  private static final int BURST_KEYS = 100;
 
-  private final Setting setting;
+  private final LoadContext context;
   private final BallastLedger ledger = new BallastLedger();
   private final BallastChanges changes;
   private final Map<String, Reader> readers = new LinkedHashMap<>();
@@ -48,72 +48,82 @@ public final class BallastLoad implements AutoCloseable {
   private Optional<BallastReadBack> readBack = Optional.empty();
   private Seed seed;
   private String writeNode;
-  private long bestNanos = Long.MAX_VALUE;
+  private long bestLatencyNanos = Long.MAX_VALUE;
   private long acknowledged;
   private long deletes;
   private int largestBytes;
-  private int open;
+  private int pendingChanges;
   private boolean isStopped;
 
   /**
-   * @param nodes those that clients talk to
+   * What the ballast load needs from its run.
+   *
+   * @param nodes the nodes that clients talk to
    * @param clock nanoseconds since the run began
    */
-  public record Setting(
-      RunPlan.Deep plan,
+  public record LoadContext(
+      RunPlan.BackgroundPlan plan,
       List<String> nodes,
       SideClient.Source clients,
       Time time,
       LongSupplier clock) {}
 
-  public BallastLoad(Setting setting) {
-    this.setting = setting;
-    this.changes = new BallastChanges(ledger, setting.plan().ballast(), setting.plan().seed());
-    this.seed = setting.plan().seed().child("reads");
-    this.writeNode = setting.nodes().getFirst();
+  public BallastLoad(LoadContext context) {
+    this.context = context;
+    this.changes = new BallastChanges(ledger, context.plan().ballast(), context.plan().seed());
+    this.seed = context.plan().seed().child("reads");
+    this.writeNode = context.nodes().getFirst();
   }
 
   /**
-   * @param flows runs when the first change is acknowledged
+   * Starts the writers and the readers.
+   *
+   * @param firstChangeListener runs when the first change is acknowledged
    */
-  public void start(Runnable flows) {
+  public void start(Runnable firstChangeListener) {
     if (isStopped) {
       return;
     }
-    onFirstChange = flows;
+    onFirstChange = firstChangeListener;
     startWriters();
-    setting.nodes().forEach(node -> readers.put(node, new Reader(node)));
+    context.nodes().forEach(node -> readers.put(node, new Reader(node)));
     readers.values().forEach(Reader::read);
   }
 
-  /** Those from before end after their open change, which may hang at a former leader. */
+  /**
+   * Replaces all writers. The old writers stop after their pending change, which may hang at a
+   * former leader.
+   */
   private void startWriters() {
     writers.clear();
-    for (int writer = 0; writer < setting.plan().clients(); writer++) {
-      writers.add(client());
+    for (int writer = 0; writer < context.plan().clients(); writer++) {
+      writers.add(openClient());
     }
     List.copyOf(writers).forEach(this::write);
   }
 
-  private SideClient client() {
-    clients.add(setting.clients().open());
+  private SideClient openClient() {
+    clients.add(context.clients().open());
     return clients.getLast();
   }
 
-  /** Writes to a new leader, and asks it for old keys: it may lead only for a moment. */
-  public void elected(String node) {
-    if (setting.nodes().contains(node)) {
+  /**
+   * Directs writes to a new leader, and reads old keys from it at once: it may be leader only for a
+   * moment.
+   */
+  public void onLeaderElected(String node) {
+    if (context.nodes().contains(node)) {
       writeNode = node;
-      if (open > 0 && !isStopped) {
+      if (pendingChanges > 0 && !isStopped) {
         startWriters();
       }
     }
-    Optional.ofNullable(readers.get(node)).ifPresent(Reader::inspect);
+    Optional.ofNullable(readers.get(node)).ifPresent(Reader::startBurst);
   }
 
-  /** Asks all nodes for old keys, since some have just come back. */
-  public void healed() {
-    readers.values().forEach(Reader::inspect);
+  /** Reads old keys from all nodes, since some have just come back. */
+  public void onHealed() {
+    readers.values().forEach(Reader::startBurst);
   }
 
   private void write(SideClient client) {
@@ -124,27 +134,27 @@ public final class BallastLoad implements AutoCloseable {
     BallastLedger.Change change = changes.next();
     Invocation request = change.request();
     String node = writeNode;
-    long began = nanos();
-    open++;
+    long startNanos = nanos();
+    pendingChanges++;
     client.send(
         request,
         node,
         completion -> {
-          open--;
-          change.end(BallastCall.of(node, began, nanos(), completion));
+          pendingChanges--;
+          change.end(BallastCall.of(node, startNanos, nanos(), completion));
           long pause = RETRY_NANOS;
           if (completion.type() == Op.Type.OK) {
-            count(request.value());
-            pause = pauseAfter(nanos() - began);
+            recordAcknowledged(request.value());
+            pause = pauseAfter(nanos() - startNanos);
           } else if (node.equals(writeNode)) {
-            List<String> nodes = setting.nodes();
+            List<String> nodes = context.nodes();
             writeNode = nodes.get((nodes.indexOf(node) + 1) % nodes.size());
           }
-          setting.time().after(pause, () -> write(client));
+          context.time().after(pause, () -> write(client));
         });
   }
 
-  private void count(@Nullable Object value) {
+  private void recordAcknowledged(@Nullable Object value) {
     deletes += value == null ? 1 : 0;
     largestBytes = Math.max(largestBytes, value instanceof String text ? text.length() : 0);
     if (acknowledged++ == 0) {
@@ -153,27 +163,28 @@ public final class BallastLoad implements AutoCloseable {
   }
 
   /**
-   * An answer that takes much longer than the best one has waited in a queue, of the store or of
-   * the machine. Ballast then yields, so that it starves neither the workload nor other runs.
+   * A latency far above the best one indicates queueing, in the store or on the machine. Ballast
+   * then backs off, so that it starves neither the workload nor other runs.
    */
   private long pauseAfter(long tookNanos) {
-    bestNanos = Math.min(bestNanos, tookNanos);
-    return Math.clamp(3 * (tookNanos - 3 * bestNanos - PROMPT_NANOS), 0, PAUSE_MAX_NANOS);
+    bestLatencyNanos = Math.min(bestLatencyNanos, tookNanos);
+    return Math.clamp(
+        3 * (tookNanos - 3 * bestLatencyNanos - LATENCY_SLACK_NANOS), 0, PAUSE_MAX_NANOS);
   }
 
   /** Reads random keys at one node. */
   private final class Reader {
     private final String node;
-    private final SideClient client = client();
+    private final SideClient client = openClient();
     private Time.@Nullable Timer pause;
-    private int urgent;
+    private int burstReadsLeft;
 
     Reader(String node) {
       this.node = node;
     }
 
-    void inspect() {
-      urgent = INSPECTED_KEYS;
+    void startBurst() {
+      burstReadsLeft = BURST_KEYS;
       if (pause != null) {
         pause.cancel();
         read();
@@ -187,11 +198,11 @@ public final class BallastLoad implements AutoCloseable {
       }
       Optional<BallastLedger.Key> drawn = drawKey();
       if (drawn.isEmpty()) {
-        pause = setting.time().after(MILLISECOND, this::read);
+        pause = context.time().after(MILLISECOND, this::read);
         return;
       }
       BallastLedger.Key key = drawn.get();
-      long began = nanos();
+      long startNanos = nanos();
       client.send(
           key.beginRead(),
           node,
@@ -200,21 +211,25 @@ public final class BallastLoad implements AutoCloseable {
             boolean isOk = completion.type() == Op.Type.OK;
             if (isOk && !isStopped) {
               ledger
-                  .check(key, completion.value(), BallastCall.of(node, began, nanos(), completion))
-                  .filter(wrong -> setting.plan().readsAreCurrent() || !wrong.wasOnceRight())
+                  .check(
+                      key,
+                      completion.value(),
+                      BallastCall.of(node, startNanos, nanos(), completion))
+                  .filter(wrong -> context.plan().forbidsStaleReads() || !wrong.isStaleValue())
                   .ifPresent(violations::add);
-              urgent--;
+              burstReadsLeft--;
             }
-            pause = setting.time().after(isOk && urgent > 0 ? 0 : 2 * RETRY_NANOS, this::read);
+            pause =
+                context.time().after(isOk && burstReadsLeft > 0 ? 0 : 2 * RETRY_NANOS, this::read);
           });
     }
   }
 
-  /** Half of the reads are of the latest keys, which a fault is most likely to have taken. */
+  /** Half of the reads go to the newest keys, which are the most likely to be lost in a fault. */
   private Optional<BallastLedger.Key> drawKey() {
     List<BallastLedger.Key> keys = ledger.keys();
     seed = seed.next();
-    int latest = seed.child("latest").flip() ? Math.min(keys.size(), INSPECTED_KEYS) : keys.size();
+    int latest = seed.child("latest").flip() ? Math.min(keys.size(), BURST_KEYS) : keys.size();
     return Optional.of(keys.get(keys.size() - 1 - seed.below(latest)))
         .filter(BallastLedger.Key::mayBeRead);
   }
@@ -225,20 +240,21 @@ public final class BallastLoad implements AutoCloseable {
   }
 
   public boolean isIdle() {
-    return open == 0;
+    return pendingChanges == 0;
   }
 
   /**
    * Begins to read all keys at each node.
    *
-   * @param patience how long a node may return old values or fail
+   * @param timeout how long a node may return old values or fail
    */
-  public void startReadBack(Set<String> answering, Duration patience) {
+  public void startReadBack(Set<String> responsiveNodes, Duration timeout) {
     clients.forEach(SideClient::close);
-    readBack = Optional.of(new BallastReadBack(setting, ledger, answering, patience, violations));
+    readBack =
+        Optional.of(new BallastReadBack(context, ledger, responsiveNodes, timeout, violations));
   }
 
-  public boolean isReadBack() {
+  public boolean isReadBackDone() {
     return readBack.filter(BallastReadBack::isDone).isPresent();
   }
 
@@ -250,13 +266,13 @@ public final class BallastLoad implements AutoCloseable {
     return !violations.isEmpty();
   }
 
-  /** Empty if all results were right. */
+  /** The verdict on the first wrong read; empty if all reads were correct. */
   public Optional<Verdict> verdict() {
     String count =
         violations.size() > 1
             ? String.format(Locale.ROOT, "%,d reads of ballast were wrong.", violations.size())
             : "One read of ballast was wrong.";
-    return violations.stream().findFirst().map(first -> first.and(count).verdict());
+    return violations.stream().findFirst().map(first -> first.withRemark(count).verdict());
   }
 
   public Depth.Ballast summary() {
@@ -265,13 +281,13 @@ public final class BallastLoad implements AutoCloseable {
         deletes,
         largestBytes,
         ledger.keys().size(),
-        readBack.map(BallastReadBack::keysShown).orElse(0),
+        readBack.map(BallastReadBack::readKeyCount).orElse(0),
         readBack.map(BallastReadBack::completeNodes).orElse(List.of()),
         violations.isEmpty() ? List.of() : violations.getFirst().answers());
   }
 
   private long nanos() {
-    return setting.clock().getAsLong();
+    return context.clock().getAsLong();
   }
 
   @Override

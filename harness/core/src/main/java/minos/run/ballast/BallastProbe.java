@@ -19,25 +19,25 @@ import minos.time.Time;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds out which ballast a store takes, before any fault: a number, ever larger texts, a delete.
- * What it refuses is a limit of the store. What it acknowledges and then damages is not: the run
- * writes such values again, and checks them like all ballast.
+ * Finds out which ballast a store accepts, before any fault: an integer, ever larger strings, a
+ * delete. A rejected request marks a limit of the store. A value that the store acknowledges and
+ * then damages does not: the run writes such values again, and checks them like all ballast.
  */
 public final class BallastProbe {
   /** More than a probe ever sends. */
   public static final long OPERATIONS_MAX = 1_000_000;
 
   private static final List<Integer> SIZES = List.of(32, 1 << 10, 16 << 10, 128 << 10, 1 << 20);
-  private static final Duration RETRY = Duration.ofMillis(50);
+  private static final Duration RETRY_DELAY = Duration.ofMillis(50);
 
   /** A new cluster may still have to elect its leader. */
-  private static final Duration FIRST_WRITE = Duration.ofSeconds(15);
+  private static final Duration FIRST_WRITE_TIMEOUT = Duration.ofSeconds(15);
 
   /** How long a store with stale reads may take to show a change. */
-  private static final Duration VISIBLE = Duration.ofSeconds(1);
+  private static final Duration VISIBILITY_TIMEOUT = Duration.ofSeconds(1);
 
-  /** At each node; a busy machine may cause an election. */
-  private static final int ATTEMPTS = 2;
+  /** The attempts at each node; more than one, since a busy machine may cause an election. */
+  private static final int ATTEMPTS_PER_NODE = 2;
 
   private final Cluster cluster;
   private final Time time;
@@ -45,7 +45,7 @@ public final class BallastProbe {
   private final List<String> nodes;
   private final BooleanSupplier isStopped;
   private long key = BallastLedger.FIRST_KEY;
-  private int node;
+  private int nodeIndex;
 
   /** Whether the latest step has sent a change that the store did not clearly refuse. */
   private boolean mayHaveStored;
@@ -54,8 +54,10 @@ public final class BallastProbe {
   private Optional<Completion> wrongRead = Optional.empty();
 
   /**
-   * @param mayHaveHarmed whether the store may have kept something that it cannot handle, as a text
-   *     in a log from which it reads numbers
+   * The result of a probe.
+   *
+   * @param mayHaveHarmed whether the store may have kept something that it cannot handle, such as a
+   *     string in a log from which it reads integers
    */
   public record Result(BallastLimits limits, boolean mayHaveHarmed) {}
 
@@ -67,86 +69,99 @@ public final class BallastProbe {
     this.isStopped = isStopped;
   }
 
-  /** Runs the event loop until it knows how much of the planned ballast the store takes. */
+  /**
+   * Runs the event loop until the probe has found how much of the planned ballast the store
+   * accepts.
+   */
   public static Result run(Cluster cluster, Time time, RunPlan plan, BooleanSupplier isStopped) {
-    try (SideClient client = new SideClient.Source(cluster, time, plan.limits().op()).open()) {
-      return new BallastProbe(cluster, time, client, isStopped).find(plan.deep().ballast());
+    try (SideClient client = new SideClient.Source(cluster, time, plan.timeouts().op()).open()) {
+      return new BallastProbe(cluster, time, client, isStopped)
+          .findLimits(plan.background().ballast());
     }
   }
 
-  private Result find(BallastLimits wanted) {
-    long end = time.nanos() + Math.min(FIRST_WRITE.toNanos(), 4 * cluster.takeover().toNanos());
-    Optional<String> refusal = roundTrip(0);
-    while (refusal.isPresent() && time.nanos() < end && !cluster.isExtinct() && !pause()) {
-      refusal = roundTrip(0);
+  private Result findLimits(BallastLimits wanted) {
+    long deadline =
+        time.nanos() + Math.min(FIRST_WRITE_TIMEOUT.toNanos(), 4 * cluster.takeover().toNanos());
+    Optional<String> failure = roundTrip(0);
+    while (failure.isPresent()
+        && time.nanos() < deadline
+        && !cluster.isExtinct()
+        && !awaitStopOrRetry()) {
+      failure = roundTrip(0);
     }
-    if (refusal.isPresent()) {
+    if (failure.isPresent()) {
       return new Result(
           BallastLimits.none(
-              "a write of key %d failed at the start (%s)".formatted(key, refusal.get())),
+              "a write of key %d failed at the start (%s)".formatted(key, failure.get())),
           !cluster.deaths().isEmpty());
     }
     boolean deletes =
-        wanted.deletes() && change(BallastValue.delete(key), Objects::isNull).isEmpty();
+        wanted.supportsDeletes()
+            && changeAndVerify(BallastValue.delete(key), Objects::isNull).isEmpty();
     int wantedBytes = wanted.valueBytes().orElseThrow();
-    int taken = 0;
+    int acceptedBytes = 0;
     for (int size : SIZES.stream().map(it -> Math.min(it, wantedBytes)).distinct().toList()) {
       mayHaveStored = false;
       wrongRead = Optional.empty();
-      refusal = roundTrip(size);
-      if (wrongRead.isPresent() && (taken > 0 || isCutShort(wrongRead.get().value(), size))) {
+      failure = roundTrip(size);
+      if (wrongRead.isPresent()
+          && (acceptedBytes > 0 || isTruncated(wrongRead.get().value(), size))) {
         String reason =
-            "a text of %s was not read back at the start".formatted(BallastLimits.size(size));
+            "a text of %s was not read back at the start".formatted(BallastLimits.formatSize(size));
         return new Result(
             new BallastLimits(OptionalInt.of(size), deletes, Optional.of(reason), true), true);
       }
-      if (refusal.isPresent()) {
+      if (failure.isPresent()) {
         String reason =
             "a text of %s failed at the start (%s)"
-                .formatted(BallastLimits.size(size), refusal.get());
+                .formatted(BallastLimits.formatSize(size), failure.get());
         return new Result(
-            new BallastLimits(OptionalInt.of(taken), deletes, Optional.of(reason)),
+            new BallastLimits(OptionalInt.of(acceptedBytes), deletes, Optional.of(reason)),
             mayHaveStored || !cluster.deaths().isEmpty());
       }
-      taken = size;
+      acceptedBytes = size;
     }
     if (deletes) {
-      // The largest value would be in every snapshot.
-      Completion unused = client.await(BallastValue.delete(key), nodes.get(node));
+      // Otherwise the largest value would be in every snapshot.
+      Completion unused = client.sendAndWait(BallastValue.delete(key), nodes.get(nodeIndex));
     }
-    return new Result(new BallastLimits(OptionalInt.of(taken), deletes, Optional.empty()), false);
+    return new Result(
+        new BallastLimits(OptionalInt.of(acceptedBytes), deletes, Optional.empty()), false);
   }
 
   /**
-   * Whether the first text came back without its end. Any other result, such as 0, means that the
-   * store or its description is made for numbers; so does a pattern like {@code \w+}, which stops
-   * at the dash.
+   * Whether the first string came back truncated. Any other result, such as 0, means that the store
+   * or its description supports only integers. So does truncation at the dash, which a pattern like
+   * {@code \w+} causes.
    */
-  private boolean isCutShort(@Nullable Object found, int size) {
+  private boolean isTruncated(@Nullable Object readValue, int size) {
     String written = new BallastValue(key, 1, size).content().toString();
-    return found instanceof String start
-        && start.length() > 1
-        && written.startsWith(start)
-        && !written.startsWith(start + "-");
+    return readValue instanceof String prefix
+        && prefix.length() > 1
+        && written.startsWith(prefix)
+        && !written.startsWith(prefix + "-");
   }
 
   /** Writes a value to a new key, and reads it; returns what went wrong. */
   private Optional<String> roundTrip(int bytes) {
     BallastValue value = new BallastValue(--key, 1, bytes);
-    return change(value.write(), value::matches);
+    return changeAndVerify(value.write(), value::matches);
   }
 
-  private Optional<String> change(Invocation request, Predicate<@Nullable Object> isResult) {
-    // The first node has answered before, so its error is not just that of a follower.
+  private Optional<String> changeAndVerify(
+      Invocation request, Predicate<@Nullable Object> isExpected) {
+    // The first error is reported: that node has answered before, so its error is not just a
+    // follower's refusal.
     List<String> errors = new ArrayList<>();
-    while (errors.size() < ATTEMPTS * nodes.size()) {
-      Completion completion = client.await(request, nodes.get(node));
+    while (errors.size() < ATTEMPTS_PER_NODE * nodes.size()) {
+      Completion completion = client.sendAndWait(request, nodes.get(nodeIndex));
       mayHaveStored |= completion.type() != Op.Type.FAIL;
       if (completion.type() == Op.Type.OK) {
-        return readUntil(isResult);
+        return readUntil(isExpected);
       }
       errors.add("%.100s".formatted(SideClient.error(completion)));
-      node = (node + 1) % nodes.size();
+      nodeIndex = (nodeIndex + 1) % nodes.size();
       if (isStopped.getAsBoolean() || cluster.isExtinct()) {
         break;
       }
@@ -154,15 +169,15 @@ public final class BallastProbe {
     return Optional.of(cluster.deaths().isEmpty() ? errors.getFirst() : "a server exited");
   }
 
-  private Optional<String> readUntil(Predicate<@Nullable Object> isResult) {
-    long end = time.nanos() + VISIBLE.toNanos();
+  private Optional<String> readUntil(Predicate<@Nullable Object> isExpected) {
+    long deadline = time.nanos() + VISIBILITY_TIMEOUT.toNanos();
     while (true) {
-      Completion read = client.await(BallastValue.read(key), nodes.get(node));
+      Completion read = client.sendAndWait(BallastValue.read(key), nodes.get(nodeIndex));
       boolean isOk = read.type() == Op.Type.OK;
-      if (isOk && isResult.test(read.value())) {
+      if (isOk && isExpected.test(read.value())) {
         return Optional.empty();
       }
-      if (time.nanos() >= end || pause()) {
+      if (time.nanos() >= deadline || awaitStopOrRetry()) {
         wrongRead = isOk ? Optional.of(read) : Optional.empty();
         return Optional.of(
             isOk
@@ -172,8 +187,8 @@ public final class BallastProbe {
     }
   }
 
-  /** Returns whether the run was stopped meanwhile. */
-  private boolean pause() {
-    return time.await(RETRY, isStopped);
+  /** Waits before a retry; returns whether the run was stopped meanwhile. */
+  private boolean awaitStopOrRetry() {
+    return time.await(RETRY_DELAY, isStopped);
   }
 }

@@ -21,33 +21,35 @@ import minos.run.readback.SideReaders;
 final class BallastReadBack implements AutoCloseable {
 
   /** A node that has refused the workload's final reads is probably a follower that always does. */
-  private static final long SHORT_PATIENCE_NANOS = 300_000_000;
+  private static final long FOLLOWER_TIMEOUT_NANOS = 300_000_000;
 
-  private final BallastLoad.Setting setting;
+  private final BallastLoad.LoadContext context;
   private final BallastLedger ledger;
   private final List<WrongBallast> violations;
-  private final long patienceNanos;
+  private final long timeoutNanos;
   private final List<NodeReads> nodes = new ArrayList<>();
-  private final Set<BallastLedger.Key> shown = new HashSet<>();
+  private final Set<BallastLedger.Key> readKeys = new HashSet<>();
   private long lastProgressNanos;
 
   /**
-   * @param answering the nodes that have answered final reads
+   * Starts the reads at all nodes.
+   *
+   * @param responsiveNodes the nodes that have answered final reads
    * @param violations receives each wrong result
    */
   BallastReadBack(
-      BallastLoad.Setting setting,
+      BallastLoad.LoadContext context,
       BallastLedger ledger,
-      Set<String> answering,
-      Duration patience,
+      Set<String> responsiveNodes,
+      Duration timeout,
       List<WrongBallast> violations) {
-    this.setting = setting;
+    this.context = context;
     this.ledger = ledger;
     this.violations = violations;
-    this.patienceNanos = patience.toNanos();
+    this.timeoutNanos = timeout.toNanos();
     this.lastProgressNanos = nanos();
-    for (String name : setting.nodes()) {
-      NodeReads node = new NodeReads(name, answering.contains(name));
+    for (String name : context.nodes()) {
+      NodeReads node = new NodeReads(name, responsiveNodes.contains(name));
       nodes.add(node);
       node.start();
     }
@@ -56,42 +58,44 @@ final class BallastReadBack implements AutoCloseable {
   private final class NodeReads implements ReadBackLoop.Check {
     private final String name;
     private final SideReaders readers =
-        new SideReaders(setting.plan().clients(), setting.clients(), setting.time(), this);
+        new SideReaders(context.plan().clients(), context.clients(), context.time(), this);
     private final Map<Invocation, BallastLedger.Key> unread = new LinkedHashMap<>();
-    private final Map<Invocation, Long> began = new HashMap<>();
+    private final Map<Invocation, Long> startTimes = new HashMap<>();
     private long progressNanos = nanos();
-    private boolean answers;
+    private boolean hasAnswered;
 
-    NodeReads(String name, boolean answers) {
+    NodeReads(String name, boolean hasAnswered) {
       this.name = name;
-      this.answers = answers;
+      this.hasAnswered = hasAnswered;
     }
 
     void start() {
-      ledger.keys().forEach(key -> unread.put(NodeSwitches.at(name, key.beginRead()), key));
+      ledger.keys().forEach(key -> unread.put(NodeSwitches.routeTo(name, key.beginRead()), key));
       readers.start(List.copyOf(unread.keySet()));
     }
 
     @Override
-    public Invocation begin(Invocation request) {
-      began.put(request, nanos());
+    public Invocation beforeSend(Invocation request) {
+      startTimes.put(request, nanos());
       return request;
     }
 
     @Override
-    public ReadBackLoop.Decision ended(Invocation request, Completion completion) {
+    public ReadBackLoop.Decision onAnswer(Invocation request, Completion completion) {
       BallastLedger.Key key = Objects.requireNonNull(unread.get(request));
       boolean isOk = completion.type() == Op.Type.OK;
-      answers |= isOk;
+      hasAnswered |= isOk;
       BallastCall read =
-          BallastCall.of(name, Objects.requireNonNull(began.remove(request)), nanos(), completion);
+          BallastCall.of(
+              name, Objects.requireNonNull(startTimes.remove(request)), nanos(), completion);
       Optional<WrongBallast> wrong =
           isOk ? ledger.check(key, completion.value(), read) : Optional.empty();
-      boolean mayBeLate =
-          !setting.plan().readsAreCurrent() && wrong.filter(WrongBallast::wasOnceRight).isPresent();
-      if (isOk && !mayBeLate) {
+      boolean mayBeStale =
+          !context.plan().forbidsStaleReads()
+              && wrong.filter(WrongBallast::isStaleValue).isPresent();
+      if (isOk && !mayBeStale) {
         wrong.ifPresent(violations::add);
-        shown.add(key);
+        readKeys.add(key);
         unread.remove(request);
         progressNanos = nanos();
         lastProgressNanos = progressNanos;
@@ -100,16 +104,17 @@ final class BallastReadBack implements AutoCloseable {
       if (isWorthWaiting(isOk)) {
         return ReadBackLoop.Decision.RETRY;
       }
-      wrong.ifPresent(it -> violations.add(it.and("It did not catch up after the healing.")));
+      wrong.ifPresent(
+          it -> violations.add(it.withRemark("It did not catch up after the healing.")));
       return ReadBackLoop.Decision.GIVE_UP;
     }
 
     /** While some keys are unread, any node may become the only one that answers. */
     private boolean isWorthWaiting(boolean hasAnsweredNow) {
-      if (!hasAnsweredNow && shown.size() < ledger.keys().size()) {
-        return nanos() - lastProgressNanos < patienceNanos;
+      if (!hasAnsweredNow && readKeys.size() < ledger.keys().size()) {
+        return nanos() - lastProgressNanos < timeoutNanos;
       }
-      return nanos() - progressNanos < (answers ? patienceNanos : SHORT_PATIENCE_NANOS);
+      return nanos() - progressNanos < (hasAnswered ? timeoutNanos : FOLLOWER_TIMEOUT_NANOS);
     }
   }
 
@@ -117,8 +122,8 @@ final class BallastReadBack implements AutoCloseable {
     return nodes.stream().allMatch(node -> node.readers.isDone());
   }
 
-  int keysShown() {
-    return shown.size();
+  int readKeyCount() {
+    return readKeys.size();
   }
 
   List<String> completeNodes() {
@@ -126,7 +131,7 @@ final class BallastReadBack implements AutoCloseable {
   }
 
   private long nanos() {
-    return setting.clock().getAsLong();
+    return context.clock().getAsLong();
   }
 
   @Override

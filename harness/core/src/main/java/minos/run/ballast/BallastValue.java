@@ -13,11 +13,12 @@ import minos.generate.Generator.Invocation;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A value of ballast, such as {@code k4000017v523-Qm3x...}. It names its key and its version, and
- * the rest follows from them, so that a run need not keep what it wrote.
+ * A ballast value, such as {@code k4000017v523-Qm3x...}. It contains its key and its version, and
+ * the rest is derived from them, so that a run need not keep what it wrote.
  *
- * @param version counts the writes of a run, from 1
- * @param bytes its length; 0 for a store that takes only numbers, which gets the version
+ * @param version the number of the write within the run, starting at 1
+ * @param bytes the length of the value; 0 for a store that accepts only integers, in which case the
+ *     value is the version
  */
 record BallastValue(long key, int version, int bytes) {
   private static final byte[] LETTERS =
@@ -25,28 +26,28 @@ record BallastValue(long key, int version, int bytes) {
 
   private static final Pattern VERSION = Pattern.compile("(?:k\\d+v)?(\\d{1,9})(?:-|$)");
 
-  /** Random letters, so that a store cannot compress them away. */
+  /** The value to write; padded with random letters, so that a store cannot compress it away. */
   Object content() {
     if (bytes == 0) {
       return (long) version;
     }
-    String name = "k" + key + "v" + version + "-";
-    byte[] rest = new byte[Math.max(0, bytes - name.length())];
-    new SplittableRandom(version).nextBytes(rest);
-    for (int at = 0; at < rest.length; at++) {
-      rest[at] = LETTERS[Byte.toUnsignedInt(rest[at]) * LETTERS.length / 256];
+    String prefix = "k" + key + "v" + version + "-";
+    byte[] padding = new byte[Math.max(0, bytes - prefix.length())];
+    new SplittableRandom(version).nextBytes(padding);
+    for (int at = 0; at < padding.length; at++) {
+      padding[at] = LETTERS[Byte.toUnsignedInt(padding[at]) * LETTERS.length / 256];
     }
-    return name.concat(new String(rest, US_ASCII));
+    return prefix.concat(new String(padding, US_ASCII));
   }
 
-  /** Stores return numbers as texts, too. */
-  boolean matches(@Nullable Object found) {
-    return found != null && found.toString().equals(content().toString());
+  /** Compares as strings, since stores may return integers as strings. */
+  boolean matches(@Nullable Object readValue) {
+    return readValue != null && readValue.toString().equals(content().toString());
   }
 
   /** The version that a value claims to be; empty if it does not even begin like ballast. */
-  static OptionalInt versionOf(Object found) {
-    Matcher start = VERSION.matcher(found.toString());
+  static OptionalInt versionOf(Object readValue) {
+    Matcher start = VERSION.matcher(readValue.toString());
     return start.lookingAt()
         ? OptionalInt.of(Integer.parseInt(start.group(1)))
         : OptionalInt.empty();
@@ -69,11 +70,11 @@ record BallastValue(long key, int version, int bytes) {
   }
 
   /** Describes what a read has returned, in a few words. */
-  static String describe(@Nullable Object found) {
-    if (found == null) {
+  static String describe(@Nullable Object readValue) {
+    if (readValue == null) {
       return "nothing";
     }
-    String text = found.toString();
+    String text = readValue.toString();
     return text.length() <= 30
         ? "'" + text + "'"
         : String.format(Locale.ROOT, "'%.24s...' (%,d characters)", text, text.length());

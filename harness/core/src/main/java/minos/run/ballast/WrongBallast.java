@@ -14,26 +14,29 @@ import minos.run.Depth;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A read whose result its key must not have.
+ * A ballast read that returned a value that its key cannot have.
  *
- * @param changes the write of what was read and the last acknowledged change, if they exist, by
- *     time
- * @param found see {@link BallastValue#abbreviate}
- * @param evidence what follows the rule in a sentence
+ * @param changes the write of the returned value and the last acknowledged change, if they exist,
+ *     ordered by time
+ * @param readValue the returned value, shortened by {@link BallastValue#abbreviate}
+ * @param evidence the part of the message that follows the name of the rule
  */
 record WrongBallast(
     Rule rule,
     long key,
     List<BallastLedger.Change> changes,
     BallastCall read,
-    @Nullable Object found,
+    @Nullable Object readValue,
     String evidence,
     List<Depth.Answer> answers) {
-  /** Reports identify operations by their indices, so these are above those of any history. */
+  /**
+   * Reports identify operations by index, so ballast indices start above the indices of any
+   * history.
+   */
   private static final long FIRST_INDEX = 2_000_000_000;
 
-  private static final int WRITER = 90_000;
-  private static final int READER = 90_001;
+  private static final int WRITER_PROCESS = 90_000;
+  private static final int READER_PROCESS = 90_001;
 
   enum Rule {
     LOST(
@@ -52,40 +55,49 @@ record WrongBallast(
     }
   }
 
-  /** Whether a store with stale reads may return it. */
-  boolean wasOnceRight() {
+  /** Whether a store that allows stale reads may return this result. */
+  boolean isStaleValue() {
     return rule == Rule.LOST;
   }
 
-  WrongBallast and(String remark) {
-    return new WrongBallast(rule, key, changes, read, found, evidence + " " + remark, answers);
+  WrongBallast withRemark(String remark) {
+    return new WrongBallast(rule, key, changes, read, readValue, evidence + " " + remark, answers);
   }
 
   Verdict verdict() {
     List<Operation> core = new ArrayList<>();
     for (BallastLedger.Change change : changes) {
       Invocation sent = change.request();
-      Invocation shown = new Invocation(sent.f(), key, BallastValue.abbreviate(sent.value()));
+      Invocation abbreviated = new Invocation(sent.f(), key, BallastValue.abbreviate(sent.value()));
       core.add(
-          change.call().operation(FIRST_INDEX + 2L * core.size(), WRITER, shown, shown.value()));
+          change
+              .call()
+              .operation(
+                  FIRST_INDEX + 2L * core.size(),
+                  WRITER_PROCESS,
+                  abbreviated,
+                  abbreviated.value()));
     }
     core.add(
         read.operation(
-            FIRST_INDEX + 2L * core.size(), READER, new Invocation("read", key, null), found));
+            FIRST_INDEX + 2L * core.size(),
+            READER_PROCESS,
+            new Invocation("read", key, null),
+            readValue));
     List<String> explanation =
         List.of(
             "Cause: " + rule.title + ".",
             rule.explanation,
             "This key is ballast, which has one change at a time and is not in history.jsonl; its other operations were not kept. Process %s stands for its writers, and %s for its readers."
-                .formatted(WRITER, READER));
+                .formatted(WRITER_PROCESS, READER_PROCESS));
     Certificate proof = new Certificate.Told(rule.title, core, Reason.of(evidence), true);
-    Counterexample wrong =
+    Counterexample counterexample =
         new Counterexample(core.getLast(), List.of(), proof, () -> explanation, List::of);
     return new Verdict(
         Validity.INVALID,
         Depth.BALLAST,
-        List.of("Ballast key " + key + ": " + wrong.sentence()),
+        List.of("Ballast key " + key + ": " + counterexample.sentence()),
         List.of(),
-        Optional.of(wrong));
+        Optional.of(counterexample));
   }
 }

@@ -1,6 +1,6 @@
 /**
- * Ballast: many keys with values of all sizes beside those of the workload, which take a store into
- * its snapshots and compactions. Start with {@link minos.run.ballast.BallastLoad}.
+ * Ballast: many keys with values of all sizes, in addition to the workload's keys, which drive a
+ * store to take snapshots and to compact. Start with {@link minos.run.ballast.BallastLoad}.
  */
 @NullMarked
 package minos.run.ballast;

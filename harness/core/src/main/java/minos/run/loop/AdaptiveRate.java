@@ -8,8 +8,8 @@ import minos.generate.Seed;
  * the run's event loop.
  */
 final class AdaptiveRate {
-  /** How many operations a healthy store has open on average. */
-  private static final int OPEN = 2;
+  /** The average number of operations in flight at a healthy store. */
+  private static final int TARGET_IN_FLIGHT = 2;
 
   private static final long GAP_MAX_NANOS = 200_000_000;
   private static final int BURST_ONE_IN = 12;
@@ -20,10 +20,12 @@ final class AdaptiveRate {
   private Seed seed;
 
   private long dueNanos;
-  private long owedNanos;
+  private long accumulatedGapNanos;
   private int leftInBurst;
 
   /**
+   * Creates a pacer.
+   *
    * @param rateMax operations per second; 0 for no limit
    */
   AdaptiveRate(double rateMax, Seed seed) {
@@ -40,17 +42,20 @@ final class AdaptiveRate {
     return dueNanos;
   }
 
-  void began(long nanos) {
+  void recordStart(long nanos) {
     seed = seed.next();
-    owedNanos += Math.max(gapMinNanos, Math.min(latency.nanos() / OPEN, GAP_MAX_NANOS));
+    accumulatedGapNanos +=
+        Math.max(gapMinNanos, Math.min(latency.nanos() / TARGET_IN_FLIGHT, GAP_MAX_NANOS));
     if (leftInBurst == 0 && seed.child("burst").below(BURST_ONE_IN) == 0) {
       leftInBurst = 1 + seed.child("size").below(BURST_MAX);
     } else if (leftInBurst > 0) {
       leftInBurst--;
     }
     if (leftInBurst == 0) {
-      dueNanos = Math.max(dueNanos, nanos - owedNanos) + seed.between(0, 2 * owedNanos);
-      owedNanos = 0;
+      dueNanos =
+          Math.max(dueNanos, nanos - accumulatedGapNanos)
+              + seed.between(0, 2 * accumulatedGapNanos);
+      accumulatedGapNanos = 0;
     }
   }
 }

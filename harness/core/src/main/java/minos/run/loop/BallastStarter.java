@@ -12,36 +12,37 @@ import minos.time.Time;
 
 /** Decides when ballast begins, and passes it the events of the store. */
 record BallastStarter(RunPlan plan, Cluster cluster, Time time, HistoryRecorder recorder) {
-  /** Empty if the run has no ballast. */
+  /** Creates the ballast load; empty if the run has no ballast. */
   Optional<BallastLoad> create(SideClient.Source clients) {
     List<String> nodes = cluster.roles().clientNodes();
-    var setting = new BallastLoad.Setting(plan.deep(), nodes, clients, time, recorder::nanos);
-    return plan.deep().ballast().valueBytes().isPresent()
-        ? Optional.of(new BallastLoad(setting))
+    var context =
+        new BallastLoad.LoadContext(plan.background(), nodes, clients, time, recorder::nanos);
+    return plan.background().ballast().valueBytes().isPresent()
+        ? Optional.of(new BallastLoad(context))
         : Optional.empty();
   }
 
   /**
-   * In a cluster, ballast flows in the second half of the load. Before, nodes that fall behind
-   * catch up from the log and not by a snapshot, and that has bugs of its own. A scenario that
-   * repeats has it all the time, or not at all.
+   * With several nodes, ballast runs only in the second half of the load. In the first half,
+   * lagging nodes then catch up from the log instead of a snapshot, a path with bugs of its own. A
+   * repeating scenario has ballast all the time, or not at all.
    */
   void start(BallastLoad load, LeaderRecorder leaders) {
     StoreEvents events = recorder.observer().events();
     events.listen(event -> {
       if (event == StoreEvent.Kind.LEADER) {
-        leaders.last().ifPresent(load::elected);
+        leaders.last().ifPresent(load::onLeaderElected);
       } else if (event == StoreEvent.Kind.HEAL || event == StoreEvent.Kind.RESTART) {
-        load.healed();
+        load.onHealed();
       }
     });
-    Runnable flows =
+    Runnable onFirstChange =
         () -> events.add(new StoreEvent(StoreEvent.Kind.BALLAST, ""), recorder.nanos());
     time.after(
         cluster.nodes().size() == 1
                 || plan.faults().script().filter(FaultScript::repeats).isPresent()
             ? 0
             : plan.time().toNanos() / 2,
-        () -> load.start(flows));
+        () -> load.start(onFirstChange));
   }
 }

@@ -22,13 +22,15 @@ import minos.time.Time;
  * when they leave the old one.
  */
 final class ClientConnections {
-  private static final Duration PREPARATION_LIMIT = Duration.ofSeconds(30);
+  private static final Duration PREPARATION_TIMEOUT = Duration.ofSeconds(30);
 
   private final ClientSource cluster;
   private final int pipeline;
-  private final Map<Integer, Connection> latest = new HashMap<>();
+  private final Map<Integer, Connection> currentConnections = new HashMap<>();
 
   /**
+   * Creates the connection pool of a run.
+   *
    * @param pipeline number of processes that share a connection; 1 for none
    */
   ClientConnections(ClientSource cluster, int pipeline) {
@@ -48,32 +50,34 @@ final class ClientConnections {
     int[] waiting = {0};
     for (int process = 0; process < clients.size() && !reads.isEmpty(); process++) {
       waiting[0]++;
-      Op read = NodeSwitches.anywhere(reads.getFirst()).op(0, 0, process);
+      Op read = NodeSwitches.routeAnywhere(reads.getFirst()).op(0, 0, process);
       clients.get(process).prepare(read, () -> waiting[0]--);
     }
     if (waiting[0] > 0) {
-      boolean unused = time.await(PREPARATION_LIMIT, () -> waiting[0] == 0);
+      boolean unused = time.await(PREPARATION_TIMEOUT, () -> waiting[0] == 0);
     }
     return clients;
   }
 
   /**
-   * @param place position of the process; neighbours share connections
+   * Opens the client of a process.
+   *
+   * @param position the position of the process among the clients; neighbours share connections
    */
-  Client open(int place, int process) {
+  Client open(int position, int process) {
     if (pipeline == 1) {
       return cluster.open(process);
     }
-    Connection known = latest.get(number(place));
-    Connection used =
-        known == null || known.isAbandoned ? new Connection(cluster.open(process)) : known;
-    latest.put(number(place), used);
-    return used.join();
+    Connection existing = currentConnections.get(connectionNumber(position));
+    Connection connection =
+        existing == null || existing.isAbandoned ? new Connection(cluster.open(process)) : existing;
+    currentConnections.put(connectionNumber(position), connection);
+    return connection.join();
   }
 
   /** The number of the connection that the process at this position uses, from 0. */
-  int number(int place) {
-    return place / pipeline;
+  int connectionNumber(int position) {
+    return position / pipeline;
   }
 
   /** A client that several processes use. */
@@ -81,7 +85,7 @@ final class ClientConnections {
     private final Client client;
     private int users;
 
-    /** Whether a process has left it, so that no other one joins. */
+    /** Whether a process has left this connection, so that no other process may join it. */
     private boolean isAbandoned;
 
     Connection(Client client) {

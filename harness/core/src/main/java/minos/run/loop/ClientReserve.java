@@ -5,10 +5,11 @@ import java.util.SequencedMap;
 import minos.history.Op;
 
 /**
- * Keeps some clients asking while the others hang. When the leader is cut off, followers that
- * forward to it swallow every request. At the usual rate all clients would hang within a moment,
- * and nobody would ask the next leader until their timeouts. So the last third of the clients is
- * spread over that time. Used on the run's event loop.
+ * Keeps some clients available while the others hang. When the leader is partitioned, followers
+ * that forward to it swallow every request. At the usual rate all clients would hang within a
+ * moment, and no request would reach the next leader until they time out. So the last third of the
+ * clients is held back, and their requests are staggered over the timeout. Used on the run's event
+ * loop.
  */
 final class ClientReserve {
   private static final int RESERVED_ONE_IN = 3;
@@ -17,24 +18,24 @@ final class ClientReserve {
   private final long timeoutNanos;
   private final MedianLatency latency = new MedianLatency();
 
-  /** When each open operation began, by its index, the oldest first. */
-  private final SequencedMap<Long, Long> open = new LinkedHashMap<>();
+  /** The start time of each pending operation by its index, the oldest first. */
+  private final SequencedMap<Long, Long> pendingStartTimes = new LinkedHashMap<>();
 
-  /** The operation whose answer is awaited before another one may begin early. */
-  private long latest = -1;
+  /** The index of the latest operation; once it completes, the next operation need not wait. */
+  private long latestIndex = -1;
 
   ClientReserve(int clients, long timeoutNanos) {
     this.clients = clients;
     this.timeoutNanos = timeoutNanos;
   }
 
-  void began(Op invocation) {
-    open.put(invocation.index(), invocation.time());
-    latest = invocation.index();
+  void recordStart(Op invocation) {
+    pendingStartTimes.put(invocation.index(), invocation.time());
+    latestIndex = invocation.index();
   }
 
-  void ended(Op invocation, Op.Type outcome, long nanos) {
-    open.remove(invocation.index());
+  void recordCompletion(Op invocation, Op.Type outcome, long nanos) {
+    pendingStartTimes.remove(invocation.index());
     if (outcome == Op.Type.OK) {
       latency.add(nanos - invocation.time());
     }
@@ -42,26 +43,29 @@ final class ClientReserve {
 
   /** Lets the next operation begin at once, because there is a new leader to ask. */
   void release() {
-    latest = -1;
+    latestIndex = -1;
   }
 
-  /** When the next operation may begin; earlier, if an open one ends before. */
+  /**
+   * When the next operation may begin; the time can become earlier if a pending operation
+   * completes.
+   */
   long dueNanos(long nanos) {
-    int free = clients - open.size();
-    Long began = open.get(latest);
-    if (began == null || free > clients / RESERVED_ONE_IN || !areHalfOverdue(nanos)) {
+    int free = clients - pendingStartTimes.size();
+    Long latestStart = pendingStartTimes.get(latestIndex);
+    if (latestStart == null || free > clients / RESERVED_ONE_IN || !areHalfOverdue(nanos)) {
       return nanos;
     }
-    long firstTimeout = open.firstEntry().getValue() + timeoutNanos;
-    return began + (firstTimeout - began) / (free + 1);
+    long firstTimeout = pendingStartTimes.firstEntry().getValue() + timeoutNanos;
+    return latestStart + (firstTimeout - latestStart) / (free + 1);
   }
 
   /** A healthy store under full load has all clients busy, too, but few of them for long. */
   private boolean areHalfOverdue(long nanos) {
-    return open.values().stream()
+    return pendingStartTimes.values().stream()
         .skip(clients / 2)
         .findFirst()
-        .filter(began -> latency.isOverdue(nanos - began))
+        .filter(startNanos -> latency.isOverdue(nanos - startNanos))
         .isPresent();
   }
 }

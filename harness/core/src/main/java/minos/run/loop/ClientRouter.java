@@ -22,20 +22,20 @@ import minos.run.OperationEffect;
  * Chooses the node of each operation, for all clients that do not find their node themselves.
  *
  * <ul>
- *   <li>Every third client stays at its node as long as that answers. These find a deposed leader
- *       that still serves.
- *   <li>The others follow success: they continue where their last operation succeeded.
- *   <li>Those others also visit each node that has had no read, or no change, for a while, and all
- *       nodes as soon as a fault has begun or ended. So nodes that refused are tried again.
+ *   <li>Every third client is sticky: it stays at its node as long as the node answers. Sticky
+ *       clients find a deposed leader that still serves.
+ *   <li>The other clients continue where their last operation succeeded.
+ *   <li>They also probe each node that has had no read, or no change, for a while, and all nodes as
+ *       soon as a fault has begun or ended. So nodes that refused are tried again.
  * </ul>
  *
- * <p>A node gets one visit of each kind at a time, since a node that hangs would otherwise keep all
- * clients waiting. Pauses between visits are counted in operations, so that visits take the same
- * share of any rate.
+ * <p>A node gets one read probe and one change probe at a time, since a node that hangs would
+ * otherwise keep all clients waiting. Intervals between probes are counted in operations, so that
+ * probes take the same share of any rate.
  */
 final class ClientRouter {
   /** A node that takes longer to answer probably hangs. */
-  private static final long HANGS_NANOS = 500_000_000;
+  private static final long HANG_THRESHOLD_NANOS = 500_000_000;
 
   private static final int CLIENTS_PER_OPEN_CHANGE = 3;
   private static final int CLIENTS_PER_OPEN_READ = 10;
@@ -46,13 +46,13 @@ final class ClientRouter {
    */
   private static final int CONDITIONAL_FAILURES_MAX = 5;
 
-  /** Operations between two visits of a node that answers, per node of the cluster. */
-  private static final int PAUSE_AFTER_SUCCESS = 2;
+  /** Operations between two probes of a responsive node, per node of the cluster. */
+  private static final int PAUSE_OPS_AFTER_OK = 2;
 
-  private static final int PAUSE_AFTER_REFUSAL = 6;
+  private static final int PAUSE_OPS_AFTER_FAIL = 6;
 
   /** Long, since each change of unknown outcome can hide a violation. */
-  private static final int PAUSE_AFTER_DOUBT = 20;
+  private static final int PAUSE_OPS_AFTER_INFO = 20;
 
   private final List<String> nodes;
   private final LongSupplier clock;
@@ -60,15 +60,17 @@ final class ClientRouter {
   private final int clients;
   private final Traffic reads;
   private final Traffic changes;
-  private final Map<Integer, Integer> homes = new HashMap<>();
+  private final Map<Integer, Integer> homeNodeByClient = new HashMap<>();
 
   /** Clients that hold a lock, which may belong to their connection. */
-  private final Set<Integer> holders = new HashSet<>();
+  private final Set<Integer> lockHolders = new HashSet<>();
 
   /**
-   * @param rate knows the usual latency, if faults come too fast to wait until a node has hung for
-   *     long
-   * @param clients how many the run has
+   * Creates a router.
+   *
+   * @param rate provides the usual latency, if faults come too fast to wait for the fixed hang
+   *     threshold
+   * @param clients the number of clients in the run
    */
   ClientRouter(List<String> nodes, LongSupplier clock, Optional<AdaptiveRate> rate, int clients) {
     this.rate = rate;
@@ -84,63 +86,63 @@ final class ClientRouter {
    *
    * @param client number of the connection, from 0
    */
-  Trip begin(int client, Invocation invocation) {
+  RoutedOperation begin(int client, Invocation invocation) {
     OperationEffect effect = OperationEffect.of(invocation.f(), invocation.value());
     Traffic traffic = effect.changes() ? changes : reads;
-    int named = nodes.indexOf(String.valueOf(invocation.extra().get(Client.CONTINUE_AT)));
-    int node = named >= 0 ? named : choose(client, traffic);
-    return new Trip(client, invocation.f(), effect, traffic.begin(node));
+    int requestedNode = nodes.indexOf(String.valueOf(invocation.extra().get(Client.CONTINUE_AT)));
+    int node = requestedNode >= 0 ? requestedNode : choose(client, traffic);
+    return new RoutedOperation(client, invocation.f(), effect, traffic.begin(node));
   }
 
-  /** Makes all nodes due for a visit, because a fault has begun or ended. */
-  void visitAll() {
+  /** Makes all nodes due for a probe, because a fault has begun or ended. */
+  void probeAllNodes() {
     Stream.of(reads, changes)
         .flatMap(traffic -> traffic.targets.stream())
-        .forEach(target -> target.dueAt = 0);
+        .forEach(target -> target.nextProbeAt = 0);
   }
 
   /** Stops avoiding a node at which requests hang, because it has become the leader. */
-  void elected(String node) {
+  void onLeaderElected(String node) {
     int index = nodes.indexOf(node);
     if (index >= 0) {
-      Stream.of(reads, changes).forEach(traffic -> traffic.targets.get(index).open.clear());
+      Stream.of(reads, changes).forEach(traffic -> traffic.targets.get(index).pending.clear());
     }
   }
 
   private int choose(int client, Traffic traffic) {
     Target home = traffic.targets.get(home(client));
-    if (holders.contains(client)) {
+    if (lockHolders.contains(client)) {
       return home.node;
     }
-    Optional<Target> visited = stays(client) ? Optional.empty() : traffic.due();
-    return visited.orElseGet(() -> home.answers() ? home : traffic.mostPromising()).node;
+    Optional<Target> probeTarget = isSticky(client) ? Optional.empty() : traffic.dueForProbe();
+    return probeTarget.orElseGet(() -> home.isResponsive() ? home : traffic.mostPromising()).node;
   }
 
-  /** These are the clients that only read, in workloads that have such clients. */
-  private boolean stays(int client) {
-    return client % 3 == 0 && homes.size() > 1;
+  /** The sticky clients are the read-only clients, in workloads that have such clients. */
+  private boolean isSticky(int client) {
+    return client % 3 == 0 && homeNodeByClient.size() > 1;
   }
 
-  /** The clients that stay begin at different nodes, also if there are three. */
+  /** Sticky clients start at different nodes, even in a cluster of three. */
   private int home(int client) {
-    return homes.computeIfAbsent(
+    return homeNodeByClient.computeIfAbsent(
         client, any -> (client % 3 == 0 ? client / 3 : client) % nodes.size());
   }
 
   /** An operation on its way to a node. */
-  final class Trip {
+  final class RoutedOperation {
     private final int client;
     private final String f;
     private final OperationEffect effect;
     private final Target target;
-    private final long began = clock.getAsLong();
+    private final long startNanos = clock.getAsLong();
 
-    private Trip(int client, String f, OperationEffect effect, Target target) {
+    private RoutedOperation(int client, String f, OperationEffect effect, Target target) {
       this.client = client;
       this.f = f;
       this.effect = effect;
       this.target = target;
-      target.open.add(this);
+      target.pending.add(this);
     }
 
     String node() {
@@ -150,53 +152,55 @@ final class ClientRouter {
     void end(Op.Type outcome) {
       if (outcome == Op.Type.OK) {
         // Older requests may still wait for a former leader, but this node answers again.
-        while (target.open.contains(this)) {
-          target.open.removeFirst();
+        while (target.pending.contains(this)) {
+          target.pending.removeFirst();
         }
       }
-      target.open.remove(this);
-      target.ended(outcome, effect);
+      target.pending.remove(this);
+      target.recordOutcome(outcome, effect);
       if (f.equals("acquire") && outcome == Op.Type.OK) {
-        holders.add(client);
+        lockHolders.add(client);
       } else if (f.equals("release") || outcome == Op.Type.INFO) {
-        holders.remove(client);
+        lockHolders.remove(client);
       }
       boolean keepsHome =
-          stays(client) && !f.equals("acquire") && reads.targets.get(home(client)).answers();
+          isSticky(client)
+              && !f.equals("acquire")
+              && reads.targets.get(home(client)).isResponsive();
       if (outcome == Op.Type.OK && !keepsHome) {
-        homes.put(client, target.node);
+        homeNodeByClient.put(client, target.node);
       }
     }
   }
 
-  /** The reads, or the changes, of a run. */
+  /** The routing state for either the reads or the changes of a run. */
   private final class Traffic {
     private final List<Target> targets =
         IntStream.range(0, nodes.size()).mapToObj(Target::new).toList();
-    private long begun;
+    private long startedOps;
 
     Target begin(int node) {
       Target target = targets.get(node);
-      target.lastBegun = ++begun;
-      target.dueAt = begun + (long) PAUSE_AFTER_SUCCESS * nodes.size();
+      target.lastBegun = ++startedOps;
+      target.nextProbeAt = startedOps + (long) PAUSE_OPS_AFTER_OK * nodes.size();
       return target;
     }
 
-    Optional<Target> due() {
+    Optional<Target> dueForProbe() {
       return targets.stream()
-          .filter(target -> target.open.isEmpty() && target.dueAt <= begun)
+          .filter(target -> target.pending.isEmpty() && target.nextProbeAt <= startedOps)
           .min(Comparator.comparingLong(target -> target.lastBegun));
     }
 
-    /** The node that answered last; while none answers, each in turn. */
+    /** The responsive node with the latest success; if no node responds, each node in turn. */
     Target mostPromising() {
       return targets.stream()
-          .filter(Target::answers)
+          .filter(Target::isResponsive)
           .max(Comparator.comparingLong(target -> target.lastSuccess))
           .orElseGet(() ->
               Collections.min(
                   targets,
-                  Comparator.<Target>comparingInt(target -> target.open.size())
+                  Comparator.<Target>comparingInt(target -> target.pending.size())
                       .thenComparingLong(target -> target.lastBegun)));
     }
   }
@@ -204,36 +208,38 @@ final class ClientRouter {
   /** How one node has answered reads, or changes; points in time are numbers of operations. */
   private final class Target {
     private final int node;
-    private final SequencedSet<Trip> open = new LinkedHashSet<>();
+    private final SequencedSet<RoutedOperation> pending = new LinkedHashSet<>();
     private long lastBegun;
     private long lastSuccess;
-    private long dueAt;
+    private long nextProbeAt;
     private int failures;
 
     Target(int node) {
       this.node = node;
     }
 
-    boolean answers() {
-      long waited = open.isEmpty() ? 0 : clock.getAsLong() - open.getFirst().began;
-      return failures < CONDITIONAL_FAILURES_MAX && waited <= HANGS_NANOS && !isCrowded(waited);
+    boolean isResponsive() {
+      long waited = pending.isEmpty() ? 0 : clock.getAsLong() - pending.getFirst().startNanos;
+      return failures < CONDITIONAL_FAILURES_MAX
+          && waited <= HANG_THRESHOLD_NANOS
+          && !isBacklogged(waited);
     }
 
     /**
-     * A leader that is cut off gets a backlog of changes, but enough clients remain for the next
-     * one.
+     * Limits the backlog of changes at a partitioned leader, so that enough clients remain for the
+     * next leader.
      */
-    private boolean isCrowded(long waitedNanos) {
+    private boolean isBacklogged(long waitedNanos) {
       return rate.isPresent()
           && rate.get().latency().isOverdue(waitedNanos)
-          && open.size()
-                  * (open.getFirst().effect.changes()
+          && pending.size()
+                  * (pending.getFirst().effect.changes()
                       ? CLIENTS_PER_OPEN_CHANGE
                       : CLIENTS_PER_OPEN_READ)
               >= clients;
     }
 
-    void ended(Op.Type outcome, OperationEffect effect) {
+    void recordOutcome(Op.Type outcome, OperationEffect effect) {
       if (outcome == Op.Type.OK) {
         failures = 0;
         lastSuccess = lastBegun;
@@ -241,11 +247,11 @@ final class ClientRouter {
       }
       boolean isConditional = outcome == Op.Type.FAIL && effect.reads() && effect.changes();
       failures = isConditional ? failures + 1 : CONDITIONAL_FAILURES_MAX;
-      if (dueAt > 0 && failures >= CONDITIONAL_FAILURES_MAX) {
-        dueAt =
+      if (nextProbeAt > 0 && failures >= CONDITIONAL_FAILURES_MAX) {
+        nextProbeAt =
             lastBegun
                 + (long) nodes.size()
-                    * (outcome == Op.Type.INFO ? PAUSE_AFTER_DOUBT : PAUSE_AFTER_REFUSAL);
+                    * (outcome == Op.Type.INFO ? PAUSE_OPS_AFTER_INFO : PAUSE_OPS_AFTER_FAIL);
       }
     }
   }

@@ -22,8 +22,8 @@ final class ClockOffsetRecorder {
   private final Time time;
   private final Nemesis nemesis;
   private final HistoryRecorder recorder;
-  private boolean asking;
-  private boolean off;
+  private boolean isReading;
+  private boolean isFaultActive;
 
   ClockOffsetRecorder(Cluster cluster, Time time, Nemesis nemesis, HistoryRecorder recorder) {
     this.cluster = cluster;
@@ -36,19 +36,19 @@ final class ClockOffsetRecorder {
    * Reads and records the clock offsets if a clock fault is active, unless the last reading is
    * still in progress.
    */
-  void read() {
-    boolean before = off;
-    off = nemesis.isInForce(Family.CLOCK);
-    if (asking || !(before || off)) {
+  void recordOffsets() {
+    boolean wasFaultActive = isFaultActive;
+    isFaultActive = nemesis.hasUnhealed(Family.CLOCK);
+    if (isReading || !(wasFaultActive || isFaultActive)) {
       return;
     }
-    asking = true;
+    isReading = true;
     time.offload(
         this::offsets,
         attempt -> {
-          asking = false;
+          isReading = false;
           if (attempt instanceof Attempt.Succeeded<Map<String, Object>>(var offsets)) {
-            recorder.nemesis(
+            recorder.recordNemesis(
                 new Invocation(Op.CLOCK_OFFSETS, null, null),
                 new Completion(Op.Type.INFO, offsets, Map.of()));
           }
@@ -64,7 +64,7 @@ final class ClockOffsetRecorder {
           offsets.put(node.name(), node.clock().offsetMillis());
         }
       } catch (FaultNotInjected e) {
-        // It is down or starting: its curve has a gap there.
+        // The node is down or starting: its series of offsets gets a gap.
       }
     }
     return offsets;

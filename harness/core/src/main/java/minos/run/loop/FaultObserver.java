@@ -21,21 +21,21 @@ import minos.history.Op;
 import minos.run.OperationEffect;
 
 /**
- * Finds out whether clients could have seen the harm of each fault: a change was acknowledged
- * before it, nodes on each side were asked during it, and a changed object was read after it. Used
- * on the run's event loop.
+ * Finds out whether clients could have seen the effect of each fault: a change was acknowledged
+ * before the fault, nodes on each side got requests during it, and a changed object was read after
+ * it. Used on the run's event loop.
  */
 final class FaultObserver {
   /** The precision with which attempts are remembered: one bit per node for each such period. */
   private static final long SLOT_NANOS = 10_000_000;
 
-  /** A request that begins as shortly before a healing says nothing about the fault. */
-  private static final long ANSWER_NANOS = 500_000_000;
+  /** A request that begins within this time before a healing proves nothing about the fault. */
+  private static final long RESPONSE_MARGIN_NANOS = 500_000_000;
 
   private static final long PERIOD_NANOS = 100_000_000;
 
   /** Many stores that sync late do so once a second. */
-  private static final long RECENT_NANOS = 1_000_000_000;
+  private static final long RECENT_CHANGE_NANOS = 1_000_000_000;
 
   private static final long NEVER = Long.MIN_VALUE;
 
@@ -44,30 +44,32 @@ final class FaultObserver {
   private final OverwriteGuard guard;
   private final StoreEvents events = new StoreEvents();
   private final Map<String, Attempts> attempts = new HashMap<>();
-  private final Set<Object> changed = new HashSet<>();
+  private final Set<Object> changedObjects = new HashSet<>();
 
   /** How many operations began in each period. */
-  private final NavigableMap<Long, Integer> begun = new TreeMap<>();
+  private final NavigableMap<Long, Integer> startsByPeriod = new TreeMap<>();
 
   /** The slots in which a change was acknowledged. */
-  private final BitSet acknowledged = new BitSet();
+  private final BitSet acknowledgedSlots = new BitSet();
 
   private long firstChangeEnded = Long.MAX_VALUE;
   private long lastChangeBegan = NEVER;
   private long lastReadBegan = NEVER;
 
-  /** Nodes that cannot acknowledge a change now, with the position of the fault that says so. */
-  private final Map<String, Integer> silent = new HashMap<>();
+  /**
+   * Nodes that cannot acknowledge a change now, each with the index of the fault that took it down.
+   */
+  private final Map<String, Integer> expectedDown = new HashMap<>();
 
-  private long silentSince;
+  private long downSinceNanos;
 
   /** For each fault by its position, a node that acknowledged a change although it was down. */
-  private final Map<Integer, String> disproven = new HashMap<>();
+  private final Map<Integer, String> disprovingNodeByFault = new HashMap<>();
 
-  /** When a node had requests of clients. */
+  /** When a node had pending client requests. */
   private static final class Attempts {
     private final BitSet slots = new BitSet();
-    private int open;
+    private int pending;
   }
 
   FaultObserver(Cluster cluster) {
@@ -77,34 +79,36 @@ final class FaultObserver {
   }
 
   /**
-   * @param node to which the operation is sent; empty if its client chooses
+   * Records the start of an operation.
+   *
+   * @param node the node to which the operation is sent; empty if the client chooses
    */
-  void invoked(String node) {
-    attempts.computeIfAbsent(node, any -> new Attempts()).open++;
+  void recordInvocation(String node) {
+    attempts.computeIfAbsent(node, any -> new Attempts()).pending++;
   }
 
-  void completed(Op invocation, String node, Op.Type outcome, long nanos) {
-    Attempts own = attempts.computeIfAbsent(node, any -> new Attempts());
-    own.open--;
-    begun.merge(invocation.time() / PERIOD_NANOS, 1, Integer::sum);
-    own.slots.set(slot(invocation.time()), slot(nanos) + 1);
+  void recordCompletion(Op invocation, String node, Op.Type outcome, long nanos) {
+    Attempts nodeAttempts = attempts.computeIfAbsent(node, any -> new Attempts());
+    nodeAttempts.pending--;
+    startsByPeriod.merge(invocation.time() / PERIOD_NANOS, 1, Integer::sum);
+    nodeAttempts.slots.set(slot(invocation.time()), slot(nanos) + 1);
     if (outcome != Op.Type.OK) {
       return;
     }
-    guard.succeeded(invocation);
+    guard.onSuccess(invocation);
     OperationEffect effect = OperationEffect.of(invocation.f(), invocation.value());
     if (effect.reads()
         && OperationEffect.objects(invocation, true).stream().anyMatch(this::isChanged)) {
       lastReadBegan = Math.max(lastReadBegan, invocation.time());
     }
     if (effect.changes()) {
-      changed.addAll(OperationEffect.objects(invocation, false));
-      acknowledged.set(slot(nanos));
+      changedObjects.addAll(OperationEffect.objects(invocation, false));
+      acknowledgedSlots.set(slot(nanos));
       firstChangeEnded = Math.min(firstChangeEnded, nanos);
       lastChangeBegan = Math.max(lastChangeBegan, invocation.time());
-      Integer fault = silent.get(node);
-      if (fault != null && invocation.time() > silentSince) {
-        disproven.putIfAbsent(fault, node);
+      Integer fault = expectedDown.get(node);
+      if (fault != null && invocation.time() > downSinceNanos) {
+        disprovingNodeByFault.putIfAbsent(fault, node);
       }
       events.add(new StoreEvent(StoreEvent.Kind.WRITE, node), nanos, invocation.time());
     }
@@ -112,9 +116,9 @@ final class FaultObserver {
 
   /** A read without a key, such as a watch, is about all objects. */
   private boolean isChanged(Object object) {
-    return object.equals(OperationEffect.ONLY_OBJECT)
-        ? !changed.isEmpty()
-        : changed.contains(object);
+    return object.equals(OperationEffect.NO_KEY)
+        ? !changedObjects.isEmpty()
+        : changedObjects.contains(object);
   }
 
   OverwriteGuard guard() {
@@ -138,28 +142,29 @@ final class FaultObserver {
     Long applied = fault.appliedNanos();
     return applied != null
         && fault.isBlackout(cluster.roles())
-        && acknowledged.previousSetBit(slot(applied))
-            >= slot(Math.max(0, fault.askedNanos() - RECENT_NANOS));
+        && acknowledgedSlots.previousSetBit(slot(applied))
+            >= slot(Math.max(0, fault.requestedNanos() - RECENT_CHANGE_NANOS));
   }
 
-  /** Stops expecting silence, since the nemesis may now restart nodes. */
-  void nemesisBegan() {
-    silent.clear();
+  /** Stops expecting nodes to be down, since the nemesis may now restart them. */
+  void onNemesisAction() {
+    expectedDown.clear();
   }
 
   /**
-   * Expects silence from the nodes that were just killed or paused. A driver may turn to another
-   * node by itself, so this counts only if all are down, or if nothing else proves the fault.
+   * Expects no acknowledgements from the nodes that were just killed or paused. A driver may fail
+   * over to another node by itself, so this applies only if all nodes are down, or if nothing else
+   * proves the fault.
    */
-  void faultBegan(List<FaultRecord> faults, long nanos) {
+  void onFaultInjected(List<FaultRecord> faults, long nanos) {
     FaultRecord fault = faults.getLast();
     if (fault.proven()
         && Set.of(Fault.Family.KILL, Fault.Family.PAUSE).contains(fault.fault().family())) {
-      silentSince = nanos;
+      downSinceNanos = nanos;
       cluster.nodes().stream()
           .filter(node -> fault.nodes().contains(node.name()))
           .filter(node -> fault.nodes().containsAll(nodes) || !node.isKnownToServe())
-          .forEach(node -> silent.put(node.name(), faults.size() - 1));
+          .forEach(node -> expectedDown.put(node.name(), faults.size() - 1));
     }
   }
 
@@ -180,46 +185,54 @@ final class FaultObserver {
   }
 
   /**
-   * The nodes of a side of the fault that no client has asked during it; empty if there is none.
+   * The nodes on a side of the fault that got no client request during the fault; empty if there is
+   * no such side.
    */
-  Optional<List<String>> unaskedSide(FaultRecord fault) {
+  Optional<List<String>> sideWithoutRequests(FaultRecord fault) {
     Long applied = fault.appliedNanos();
     if (applied == null || !fault.proven()) {
       return Optional.empty();
     }
     long end = Objects.requireNonNullElse(fault.healedNanos(), Long.MAX_VALUE);
-    Predicate<String> wasAsked =
+    Predicate<String> gotRequest =
         node -> {
-          Attempts own = attempts.get(node);
-          int next = own == null ? -1 : own.slots.nextSetBit(slot(applied));
-          return (next >= 0 && next <= slot(end)) || (own != null && own.open > 0);
+          Attempts nodeAttempts = attempts.get(node);
+          int next = nodeAttempts == null ? -1 : nodeAttempts.slots.nextSetBit(slot(applied));
+          return (next >= 0 && next <= slot(end))
+              || (nodeAttempts != null && nodeAttempts.pending > 0);
         };
     // Clients that choose their nodes themselves may have been anywhere.
-    return wasAsked.test("")
+    return gotRequest.test("")
         ? Optional.empty()
-        : fault.sides(nodes).stream().filter(side -> side.stream().noneMatch(wasAsked)).findFirst();
+        : fault.sides(nodes).stream()
+            .filter(side -> side.stream().noneMatch(gotRequest))
+            .findFirst();
   }
 
   /** Adds to the record of a fault how many operations the store should have served during it. */
   FaultRecord withOperationsAfterTakeover(FaultRecord fault) {
     long applied = Objects.requireNonNullElse(fault.appliedNanos(), 0L);
     long from = Math.ceilDiv(applied + cluster.takeover().toNanos(), PERIOD_NANOS);
-    long to = (applied + fault.inForceNanos() - ANSWER_NANOS) / PERIOD_NANOS;
+    long to = (applied + fault.activeNanos() - RESPONSE_MARGIN_NANOS) / PERIOD_NANOS;
     return fault.withOperationsAfterTakeover(
-        begun.subMap(from, Math.max(from, to)).values().stream().mapToLong(it -> it).sum());
+        startsByPeriod.subMap(from, Math.max(from, to)).values().stream()
+            .mapToLong(it -> it)
+            .sum());
   }
 
   /** Adds to the records of all faults what clients saw of them. */
-  List<FaultRecord> judged(List<FaultRecord> faults) {
-    return IntStream.range(0, faults.size()).mapToObj(at -> judged(at, faults.get(at))).toList();
+  List<FaultRecord> withObservations(List<FaultRecord> faults) {
+    return IntStream.range(0, faults.size())
+        .mapToObj(at -> withObservations(at, faults.get(at)))
+        .toList();
   }
 
-  private FaultRecord judged(int position, FaultRecord fault) {
-    String node = disproven.get(position);
+  private FaultRecord withObservations(int position, FaultRecord fault) {
+    String node = disprovingNodeByFault.get(position);
     return node != null
-        ? fault.disproven(
+        ? fault.asDisproven(
             node + " still acknowledged changes, so another process serves its clients")
-        : whyUnobserved(fault).map(fault::unobserved).orElse(fault);
+        : whyUnobserved(fault).map(fault::asUnobserved).orElse(fault);
   }
 
   private Optional<String> whyUnobserved(FaultRecord fault) {
@@ -237,7 +250,7 @@ final class FaultObserver {
     if (fault.service().operations() == 0) {
       return Optional.of("no client had an open operation during it");
     }
-    return unaskedSide(fault)
+    return sideWithoutRequests(fault)
         .map(side -> "no client asked " + String.join(" or ", side) + " during it")
         .or(() ->
             lastReadBegan < healed

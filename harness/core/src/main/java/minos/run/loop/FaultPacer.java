@@ -23,22 +23,25 @@ import minos.run.RunPlan;
 import minos.run.StoreMemory;
 
 /**
- * Holds a schedule back until its faults can test something, and repeats a round whose fault missed
- * the leader. The schedule's clock stands still meanwhile, so that its later faults keep their
- * distances. Every wait has a limit; what is still missing then is reported with the verdict.
+ * Delays a schedule until its faults can test something, and repeats a round whose fault missed the
+ * leader. The schedule's clock is paused meanwhile, so that later faults keep their spacing. Every
+ * wait has a time limit; a condition that is still unmet then is reported with the verdict.
  */
 final class FaultPacer {
   private static final long POLL_NANOS = 50_000_000;
   private static final long ELECTION_POLL_NANOS = 20_000_000;
 
-  /** How long a fault lasts longer until each side was asked: clients may hang in a timeout. */
+  /**
+   * How long healing may be delayed until each side of a fault has received a request: clients may
+   * be stuck in a timeout.
+   */
   private static final long HEAL_WAIT_NANOS = 5_000_000_000L;
 
   /** A fault that takes effect within this time before the load ends would hardly be noticed. */
-  private static final long LATE_NANOS = 1_000_000_000;
+  private static final long LATE_FAULT_NANOS = 1_000_000_000;
 
   /**
-   * A new cluster on a busy machine may need much longer for its first change than for a takeover.
+   * A new cluster on a busy machine may need much longer for its first write than for a failover.
    */
   private static final long FIRST_CHANGE_NANOS = 20_000_000_000L;
 
@@ -50,7 +53,7 @@ final class FaultPacer {
   private final LeaderRecorder leaders;
   private final long takeoverNanos;
   private final Roles roles;
-  private final List<NamedFaults> untested;
+  private final List<NamedFaults> untestedKinds;
   private FaultSchedule schedule;
   private long delayNanos;
   private long waitedNanos;
@@ -59,12 +62,12 @@ final class FaultPacer {
   private Optional<Round> round = Optional.empty();
 
   /**
-   * The begin of the latest round.
+   * The start of the latest round.
    *
-   * @param nanos by the clock of the schedule
-   * @param faults number of faults before it
+   * @param nanos the start time, on the schedule's clock
+   * @param faultsBefore the number of faults before the round
    */
-  private record Round(FaultSchedule schedule, long nanos, int faults) {}
+  private record Round(FaultSchedule schedule, long nanos, int faultsBefore) {}
 
   FaultPacer(
       RunPlan plan,
@@ -79,15 +82,18 @@ final class FaultPacer {
     this.takeoverNanos = cluster.takeover().toNanos();
     this.roles = cluster.roles();
     this.schedule = plan.faults().schedule();
-    this.untested = new ArrayList<>(plan.faults().kinds());
+    this.untestedKinds = new ArrayList<>(plan.faults().kinds());
   }
 
-  /** What to do now. The same is returned again until it is {@linkplain #take taken}. */
+  /**
+   * Returns the next step of the schedule. The same step is returned until it is {@linkplain
+   * #consume consumed}.
+   */
   Next next(long nanos) {
     if (schedule.isReactive()
         && leaders.last().isEmpty()
         && nanos < takeoverNanos
-        && leaders.isAwaited()) {
+        && leaders.pollLeaderMissing()) {
       return new Next.Wait(nanos + POLL_NANOS, schedule); // its first fault would hit a random node
     }
     Next next =
@@ -109,18 +115,21 @@ final class FaultPacer {
         long again = event == StoreEvent.Kind.LEADER ? nanos + ELECTION_POLL_NANOS : Long.MAX_VALUE;
         yield new Next.Await(event, Math.min(again, until + delayNanos), rest);
       }
-      case Next.Begin begin -> schedule.isReactive() ? aimed(begin) : paced(aimed(begin), nanos);
+      case Next.Begin begin ->
+          schedule.isReactive()
+              ? retargetIfNeeded(begin)
+              : delayIfNeeded(retargetIfNeeded(begin), nanos);
       case Next.Done done -> done;
     };
   }
 
   private StoreView view() {
     List<FaultRecord> active = nemesis.records().stream().filter(fault -> !fault.healed()).toList();
-    untested.removeIf(kind ->
+    untestedKinds.removeIf(kind ->
         nemesis.records().stream()
             .anyMatch(fault -> kind.covers(fault.fault()) && hasTested(fault)));
     Set<FaultType> testedByOthers = plan.faults().testedByOthers();
-    untested.removeIf(
+    untestedKinds.removeIf(
         kind -> kind.faults().stream().map(Fault::type).anyMatch(testedByOthers::contains));
     boolean hasTestedDurability =
         nemesis.records().stream()
@@ -133,7 +142,7 @@ final class FaultPacer {
         active,
         takeoverNanos,
         new StoreView.Tested(
-            List.copyOf(untested),
+            List.copyOf(untestedKinds),
             hasTestedDurability,
             memory.hasLongOutage(),
             memory.situations()));
@@ -142,11 +151,11 @@ final class FaultPacer {
   private boolean hasTested(FaultRecord fault) {
     return fault.effective()
         && fault.service().operations() > 0
-        && observer.unaskedSide(fault).isEmpty();
+        && observer.sideWithoutRequests(fault).isEmpty();
   }
 
-  /** Moves on to what comes after this. */
-  void take(Next next, long nanos) {
+  /** Advances the schedule past the given step. */
+  void consume(Next next, long nanos) {
     switch (next) {
       case Next.Wait wait -> schedule = wait.rest();
       case Next.Await await -> schedule = await.rest();
@@ -162,7 +171,7 @@ final class FaultPacer {
   }
 
   /**
-   * Whether a selected fault has not had its turn yet.
+   * Whether a selected fault has yet to be injected.
    *
    * @param plannedNanos when the load should end
    */
@@ -173,13 +182,13 @@ final class FaultPacer {
   }
 
   /**
-   * Whether a kind that Minos chose has not had its turn although the run cannot pass without it,
-   * so that a much longer run is better than an unknown verdict.
+   * Whether a required fault kind that Minos chose is still untested. The run cannot pass without
+   * that kind, so a much longer run is better than an unknown verdict.
    */
   boolean lacksRequiredKind() {
     return !plan.faults().needsEachKind()
         && schedule.isReactive()
-        && untested.stream().anyMatch(kind -> kind.family().has(FamilyTrait.REQUIRED));
+        && untestedKinds.stream().anyMatch(kind -> kind.family().has(FamilyTrait.REQUIRED));
   }
 
   /** Whether the only fault of a kind took so long to inject that the load would end with it. */
@@ -189,7 +198,7 @@ final class FaultPacer {
         .map(kind -> all.stream().filter(fault -> kind.covers(fault.fault())).toList())
         .filter(ofKind -> ofKind.size() == 1 && !ofKind.getFirst().healed())
         .map(ofKind -> Objects.requireNonNullElse(ofKind.getFirst().appliedNanos(), Long.MAX_VALUE))
-        .anyMatch(applied -> applied > endNanos - Math.min(LATE_NANOS, endNanos / 10));
+        .anyMatch(applied -> applied > endNanos - Math.min(LATE_FAULT_NANOS, endNanos / 10));
   }
 
   /** See {@link FaultSchedule#shiftNanos}. */
@@ -208,7 +217,7 @@ final class FaultPacer {
         && begin.action() instanceof FaultAction.Inject;
   }
 
-  private Next.Begin aimed(Next.Begin begin) {
+  private Next.Begin retargetIfNeeded(Next.Begin begin) {
     return !plan.faults().canAimAtLeader()
             && begin.action()
                 instanceof FaultAction.Inject(Fault fault, Optional<FaultTrigger> trigger)
@@ -220,12 +229,12 @@ final class FaultPacer {
         : begin;
   }
 
-  private Next paced(Next.Begin begin, long nanos) {
-    boolean waits =
+  private Next delayIfNeeded(Next.Begin begin, long nanos) {
+    boolean mustWait =
         begin.action() instanceof FaultAction.Inject inject
             ? waitedNanos < injectWaitNanos() && isTooEarly(inject.fault(), begin.mayWait())
             : waitedNanos < HEAL_WAIT_NANOS && begin.mayWait() && hasUnaskedSide();
-    if (!waits) {
+    if (!mustWait) {
       return begin;
     }
     waitedNanos += POLL_NANOS;
@@ -240,27 +249,29 @@ final class FaultPacer {
 
   /** While other faults are active, neither a success nor a leader can be expected. */
   private boolean isTooEarly(Fault fault, boolean mayWait) {
-    return nemesis.inForce().isEmpty()
+    return nemesis.unhealedLabels().isEmpty()
         && ((mayWait && !observer.isReadyForFault(nemesis.records()))
-            || (fault.needsLeader() && leaders.isAwaited()));
+            || (fault.needsLeader() && leaders.pollLeaderMissing()));
   }
 
   private boolean hasUnaskedSide() {
     return nemesis.records().stream()
-        .anyMatch(fault -> !fault.healed() && observer.unaskedSide(fault).isPresent());
+        .anyMatch(fault -> !fault.healed() && observer.sideWithoutRequests(fault).isPresent());
   }
 
-  /** Whether a fault of the latest round has missed the leader, and none of its kind has hit. */
+  /**
+   * Whether a fault of the latest round missed the leader, and no fault of its kind was effective.
+   */
   private boolean mustRepeat() {
     if (round.isEmpty() || repeats == REPEATS_MAX || !leaders.areExpected()) {
       return false;
     }
     List<FaultRecord> all = nemesis.records();
-    return all.subList(round.get().faults(), all.size()).stream()
+    return all.subList(round.get().faultsBefore(), all.size()).stream()
         .filter(fault -> fault.exposure().missedLeader())
         .flatMap(fault ->
             plan.faults().kinds().stream()
-                .filter(kind -> kind.isAimedByLeader() && kind.covers(fault.fault())))
+                .filter(kind -> kind.targetDependsOnLeader() && kind.covers(fault.fault())))
         .anyMatch(kind ->
             all.stream().noneMatch(fault -> kind.covers(fault.fault()) && fault.effective()));
   }

@@ -38,9 +38,7 @@ import org.jspecify.annotations.Nullable;
 final class FinalReadRunner implements ReadBackLoop.Check {
   private static final long RETRY_NANOS = 200_000_000;
 
-  /**
-   * How long a node that has just been restarted may refuse its final reads before others get them.
-   */
+  /** How long a newly restarted node may refuse its final reads before they go to other nodes. */
   private static final long SAME_NODE_NANOS = 1_000_000_000;
 
   private enum Stage {
@@ -48,7 +46,10 @@ final class FinalReadRunner implements ReadBackLoop.Check {
     WORKLOAD,
     /** The other changed objects, at each node that answers. */
     EACH_NODE,
-    /** Objects that no node has shown yet, at any node, each repeated until it succeeds. */
+    /**
+     * Objects that no node has returned yet. Each read goes to any node, and is retried until it
+     * succeeds.
+     */
     REST
   }
 
@@ -56,11 +57,11 @@ final class FinalReadRunner implements ReadBackLoop.Check {
   private final UnaryOperator<Invocation> marker;
   private final HistoryRecorder recorder;
   private final ReadBackLoop loop;
-  private final List<Invocation> missing = new ArrayList<>();
+  private final List<Invocation> missingReads = new ArrayList<>();
   private final ObjectReads objectReads = new ObjectReads();
   private final Set<String> askedNodes = new TreeSet<>();
   private final Set<String> answeringNodes = new HashSet<>();
-  private final long begin;
+  private final long startNanos;
   private final long takeoverNanos;
   private Stage stage = Stage.WORKLOAD;
   private Optional<ReadBackRounds> rounds = Optional.empty();
@@ -68,14 +69,16 @@ final class FinalReadRunner implements ReadBackLoop.Check {
   private long deadlineNanos;
   private boolean isCutShort;
   private boolean hasFailed;
-  private long reads;
-  private @Nullable Long lastOk;
+  private long successfulReads;
+  private @Nullable Long lastOkNanos;
   private @Nullable String lastError;
 
-  /** The last answer of each node, as far as clients tell which node answered. */
-  private final Map<String, String> answers = new TreeMap<>();
+  /** The last answer of each node, if clients report which node answered. */
+  private final Map<String, String> lastAnswers = new TreeMap<>();
 
   /**
+   * Creates the runner and starts its time limit.
+   *
    * @param marker may add fields to each read
    */
   FinalReadRunner(
@@ -89,33 +92,39 @@ final class FinalReadRunner implements ReadBackLoop.Check {
     this.marker = marker;
     this.recorder = recorder;
     this.loop = new ReadBackLoop(this, processes, time, recorder::nanos, RETRY_NANOS);
-    this.begin = recorder.nanos();
+    this.startNanos = recorder.nanos();
     this.takeoverNanos = takeover.toNanos();
-    this.limitNanos = plan.limits().recovery(takeover).toNanos();
-    this.deadlineNanos = begin + limitNanos;
+    this.limitNanos = plan.timeouts().recovery(takeover).toNanos();
+    this.deadlineNanos = startNanos + limitNanos;
   }
 
-  /** The workload's final reads, followed by those that its load has asked for. */
-  static Generator workloadReads(RunPlan plan, List<String> nodes, Generator ofLoad) {
-    Generator last = plan.clients().areRouted() ? NodeSwitches.atEachNode(nodes, ofLoad) : ofLoad;
+  /**
+   * Returns the workload's final reads, followed by the final reads that its load generator added.
+   */
+  static Generator workloadReads(RunPlan plan, List<String> nodes, Generator readsFromLoad) {
+    Generator last =
+        plan.clients().areRouted() ? NodeSwitches.atEachNode(nodes, readsFromLoad) : readsFromLoad;
     return Generators.sequence(plan.operations().finalReads(), last);
   }
 
   void start(Generator workloadReads) {
-    recorder.changed().beginFinalReads();
+    recorder.changedObjects().beginFinalReads();
     loop.onPause(this::allowForPause);
     loop.start(workloadReads);
   }
 
   @Override
-  public Invocation begin(Invocation read) {
+  public Invocation beforeSend(Invocation read) {
     return marker.apply(read);
   }
 
-  /** A workload's own pause, as between two drains of a queue, is no delay of the store. */
+  /**
+   * Extends the deadline by a pause of the workload, such as between two drains of a queue: the
+   * store did not cause that delay.
+   */
   private void allowForPause(long nanos) {
     boolean isRetry = nanos <= RETRY_NANOS;
-    boolean hasOnlyFailed = hasFailed && reads == 0;
+    boolean hasOnlyFailed = hasFailed && successfulReads == 0;
     if (!isRetry && !hasOnlyFailed && !isCutShort && !isLate()) {
       deadlineNanos += nanos;
     }
@@ -123,7 +132,7 @@ final class FinalReadRunner implements ReadBackLoop.Check {
 
   /** Sets a shorter time limit, which begins now. */
   void finishWithin(long nanos) {
-    limitNanos = Math.min(limitNanos, recorder.nanos() - begin + nanos);
+    limitNanos = Math.min(limitNanos, recorder.nanos() - startNanos + nanos);
     deadlineNanos = Math.min(deadlineNanos, recorder.nanos() + nanos);
     isCutShort = true;
   }
@@ -142,9 +151,12 @@ final class FinalReadRunner implements ReadBackLoop.Check {
 
   @Override
   public Optional<Round> nextRound() {
-    ChangedObjects changed = recorder.changed();
-    // A script has the final reads of its run, or those that shrinking has left.
-    if (!missing.isEmpty() || plan.operations().script().isPresent() || (isCutShort && isLate())) {
+    ChangedObjects changed = recorder.changedObjects();
+    // A script already contains the final reads of its run, or the reads that remain after
+    // shrinking.
+    if (!missingReads.isEmpty()
+        || plan.operations().script().isPresent()
+        || (isCutShort && isLate())) {
       return Optional.empty();
     }
     if (stage == Stage.WORKLOAD) {
@@ -154,19 +166,19 @@ final class FinalReadRunner implements ReadBackLoop.Check {
               new ReadBackRounds(
                   askedNodes,
                   answeringNodes,
-                  node -> objectReads.of(changed.unreadAt(node)).filter(ObjectReads::isPure),
+                  node -> objectReads.readsFor(changed.unreadAt(node)).filter(ObjectReads::isPure),
                   recorder.nanos(),
                   takeoverNanos));
     }
     if (stage == Stage.EACH_NODE) {
-      boolean isRetry = !rounds.orElseThrow().isFlowing();
+      boolean isRetry = !rounds.orElseThrow().isProgressing();
       List<Invocation> next = rounds.orElseThrow().next(recorder.nanos());
       if (!next.isEmpty()) {
         return Optional.of(new Round(Generators.each(next), isRetry));
       }
       enter(Stage.REST);
     }
-    List<Invocation> rest = objectReads.of(changed.unread()).toList();
+    List<Invocation> rest = objectReads.readsFor(changed.unread()).toList();
     return rest.isEmpty() ? Optional.empty() : Optional.of(new Round(Generators.each(rest), false));
   }
 
@@ -197,39 +209,42 @@ final class FinalReadRunner implements ReadBackLoop.Check {
   }
 
   boolean hasMissing() {
-    return !missing.isEmpty();
+    return !missingReads.isEmpty();
   }
 
   /**
-   * What came of the reads; if some are missing, with the last answer of each node, or its state if
-   * it is not running.
+   * Returns the result of the reads. If some are missing, it includes each node's last answer, or
+   * the node's state if it is not running.
    */
   RunResult.Reads result(List<Node> nodes) {
-    String otherwise = answers.isEmpty() ? "running" : "no answer";
+    String defaultStatus = lastAnswers.isEmpty() ? "running" : "no answer";
     Map<String, String> byNode = new LinkedHashMap<>();
     for (Node node : hasMissing() ? nodes : List.<Node>of()) {
-      byNode.put(node.name(), state(node).orElse(answers.getOrDefault(node.name(), otherwise)));
+      byNode.put(
+          node.name(),
+          unavailableReason(node).orElse(lastAnswers.getOrDefault(node.name(), defaultStatus)));
     }
-    Long nanos = lastOk == null ? null : Long.valueOf(lastOk - begin);
+    Long nanos = lastOkNanos == null ? null : Long.valueOf(lastOkNanos - startNanos);
     return new RunResult.Reads(
-        reads, List.copyOf(missing), nanos, Optional.ofNullable(lastError), byNode);
+        successfulReads, List.copyOf(missingReads), nanos, Optional.ofNullable(lastError), byNode);
   }
 
   @Override
-  public Decision ended(Invocation invocation, Completion actual) {
+  public Decision onAnswer(Invocation invocation, Completion actual) {
     Completion completion = isFirstAndLate(actual) ? tooLate(actual) : actual;
     Object error = completion.extra().get("error");
     Object node = completion.extra().get("node");
     if (node != null) {
-      answers.put(node.toString(), completion.type() == Op.Type.OK ? "ok" : String.valueOf(error));
+      lastAnswers.put(
+          node.toString(), completion.type() == Op.Type.OK ? "ok" : String.valueOf(error));
     }
     boolean isOk = completion.type() == Op.Type.OK;
     hasFailed |= !isOk;
     if (stage == Stage.WORKLOAD) {
-      noteReadOfWorkload(invocation, isOk);
+      recordWorkloadRead(invocation, isOk);
     }
     if (isOk) {
-      reads++;
+      successfulReads++;
       if (stage != Stage.WORKLOAD || plan.operations().script().isPresent()) {
         extendDeadline();
       }
@@ -237,7 +252,7 @@ final class FinalReadRunner implements ReadBackLoop.Check {
       lastError = error.toString();
     }
     if (stage == Stage.EACH_NODE) {
-      rounds.orElseThrow().ended(invocation, completion.type(), recorder.nanos());
+      rounds.orElseThrow().onCompletion(invocation, completion.type(), recorder.nanos());
     } else if (!isOk && isLate()) {
       addMissing(Generators.once(invocation));
     } else if (!isOk) {
@@ -246,10 +261,11 @@ final class FinalReadRunner implements ReadBackLoop.Check {
     return Decision.CONTINUE;
   }
 
-  /** A store that promises to recover in 1 s has not done so by holding all reads for 3 s. */
+  /** A store that promises to recover in 1 s breaks that promise if it blocks all reads for 3 s. */
   private boolean isFirstAndLate(Completion completion) {
-    boolean isFirst = completion.type() == Op.Type.OK && reads == 0 && stage == Stage.WORKLOAD;
-    return isFirst && plan.limits().promisesRecovery() && isLate() && !isCutShort;
+    boolean isFirst =
+        completion.type() == Op.Type.OK && successfulReads == 0 && stage == Stage.WORKLOAD;
+    return isFirst && plan.timeouts().promisesRecovery() && isLate() && !isCutShort;
   }
 
   private static Completion tooLate(Completion answer) {
@@ -258,8 +274,8 @@ final class FinalReadRunner implements ReadBackLoop.Check {
     return new Completion(Op.Type.FAIL, null, extra);
   }
 
-  private void noteReadOfWorkload(Invocation read, boolean isOk) {
-    objectReads.add(read);
+  private void recordWorkloadRead(Invocation read, boolean isOk) {
+    objectReads.addTemplate(read);
     if (read.extra().get(Client.CONTINUE_AT) instanceof String node) {
       askedNodes.add(node);
       if (isOk) {
@@ -267,7 +283,7 @@ final class FinalReadRunner implements ReadBackLoop.Check {
       }
     }
     if (isOk) {
-      lastOk = recorder.nanos();
+      lastOkNanos = recorder.nanos();
     }
   }
 
@@ -275,10 +291,10 @@ final class FinalReadRunner implements ReadBackLoop.Check {
   public Invocation nextAttempt(Invocation failed) {
     Invocation next = plan.operations().nextAttempt().apply(failed);
     return plan.clients().areRouted()
-            && recorder.nanos() - begin < SAME_NODE_NANOS
+            && recorder.nanos() - startNanos < SAME_NODE_NANOS
             && failed.extra().get(Client.CONTINUE_AT) instanceof String node
             && recorder.successes().containsKey(node)
-        ? NodeSwitches.at(node, next)
+        ? NodeSwitches.routeTo(node, next)
         : next;
   }
 
@@ -287,15 +303,15 @@ final class FinalReadRunner implements ReadBackLoop.Check {
   }
 
   /** Records the remaining reads of a generator as missing. */
-  private void addMissing(Generator left) {
+  private void addMissing(Generator remaining) {
     if (stage == Stage.EACH_NODE || (stage == Stage.REST && isCutShort)) {
-      return; // other nodes get their turn, or the user did not want to wait
+      return; // other nodes will be tried, or the user did not want to wait
     }
-    missing.addAll(Lookahead.of(left, recorder.nanos(), any -> 0, Integer.MAX_VALUE));
+    missingReads.addAll(Lookahead.of(remaining, recorder.nanos(), any -> 0, Integer.MAX_VALUE));
   }
 
   /** Why a node cannot answer; empty if it is running. */
-  static Optional<String> state(Node node) {
+  static Optional<String> unavailableReason(Node node) {
     try {
       return switch (node.state()) {
         case RUNNING -> Optional.empty();

@@ -19,13 +19,13 @@ import minos.time.Time;
 
 /**
  * Checks at the end of a run that servers still answer the operations that the final reads did not
- * cover: a store may answer reads, and never again a write. These operations are no part of the
- * history, since nobody reads what they write.
+ * cover: a store may answer reads but never accept another write. These operations are not part of
+ * the history, since nobody reads what they write.
  *
  * @param isStopped whether to end early, because the user has stopped the run
  */
 record FinalRequestCheck(Cluster cluster, Time time, RunPlan plan, BooleanSupplier isStopped) {
-  private static final Duration RETRY = Duration.ofMillis(200);
+  private static final Duration RETRY_DELAY = Duration.ofMillis(200);
 
   /**
    * The number of steps of a workload's generator in which each of its operations occurs at least
@@ -34,30 +34,33 @@ record FinalRequestCheck(Cluster cluster, Time time, RunPlan plan, BooleanSuppli
   private static final int STEPS_MAX = 1_000;
 
   /** A process number that no client of the run has. */
-  private static final int NEWCOMER = 3_000_000;
+  private static final int UNUSED_PROCESS = 3_000_000;
 
-  /** Operations that a healthy store accepts whatever it contains; others may fail for good. */
-  private static final Set<String> UNCONDITIONAL =
+  /**
+   * Operations that a healthy store accepts in any state; other operations may fail permanently.
+   */
+  private static final Set<String> UNCONDITIONAL_OPERATIONS =
       Set.of("write", "put", "add", "append", "enqueue");
 
   /**
    * Returns the result with the operations that were not answered. Only operations that succeeded
    * during the run are tried, and only if all final reads have succeeded.
    *
-   * @param unused the operations that the load would have continued with. Each attempt takes a new
-   *     operation from it, since a store may refuse to add the same element twice
+   * @param unusedLoad the operations that the load would have continued with. Each attempt takes a
+   *     new operation from it, since a store may refuse to add the same element twice
    */
-  RunResult complete(RunResult result, Generator unused) {
+  RunResult complete(RunResult result, Generator unusedLoad) {
     RunResult.Recovery recovery = result.recovery();
-    boolean isServed = recovery.reads().succeeded() > 0 && recovery.reads().missing().isEmpty();
-    if (!isServed || plan.operations().script().isPresent()) {
+    boolean readsSucceeded =
+        recovery.reads().succeeded() > 0 && recovery.reads().missing().isEmpty();
+    if (!readsSucceeded || plan.operations().script().isPresent()) {
       return result;
     }
     Map<String, String> unanswered = new TreeMap<>();
-    // Stores may recognize repeated requests by it, so it must not be that of an earlier operation.
-    long index = 2 * result.total().begun() + NEWCOMER;
-    for (List<Invocation> requests : requests(result, unused).values()) {
-      String error = lastError(requests, index, recovery.limitNanos());
+    // Stores may deduplicate requests by index, so the index must differ from all earlier ones.
+    long index = 2 * result.total().begun() + UNUSED_PROCESS;
+    for (List<Invocation> requests : requests(result, unusedLoad).values()) {
+      String error = sendUntilAnswered(requests, index, recovery.limitNanos());
       if (!error.isEmpty()) {
         unanswered.put(requests.getFirst().f(), error);
       }
@@ -67,29 +70,29 @@ record FinalRequestCheck(Cluster cluster, Time time, RunPlan plan, BooleanSuppli
   }
 
   /** Returns requests of each operation that succeeded during the run and is not a final read. */
-  private Map<String, List<Invocation>> requests(RunResult result, Generator unused) {
-    List<String> read =
+  private Map<String, List<Invocation>> requests(RunResult result, Generator unusedLoad) {
+    List<String> finalReadNames =
         sample(plan.operations().finalReads()).stream().map(Invocation::f).distinct().toList();
-    return sample(unused).stream()
-        .filter(
-            request -> result.operations().hasSucceeded(request.f()) && !read.contains(request.f()))
+    return sample(unusedLoad).stream()
+        .filter(request ->
+            result.operations().hasSucceeded(request.f()) && !finalReadNames.contains(request.f()))
         .collect(Collectors.groupingBy(Invocation::f, TreeMap::new, Collectors.toList()));
   }
 
   /**
-   * The first operations of a generator; each is that of another process, since some processes of a
-   * workload may only read.
+   * Returns the first operations of a generator, each for a different process, since some processes
+   * of a workload may only read.
    */
   static List<Invocation> sample(Generator generator) {
-    return Lookahead.of(generator, 0, earlier -> NEWCOMER + earlier, STEPS_MAX);
+    return Lookahead.of(generator, 0, earlier -> UNUSED_PROCESS + earlier, STEPS_MAX);
   }
 
   /** Sends requests until a server answers one; returns the last error if none does. */
-  private String lastError(List<Invocation> requests, long index, long limitNanos) {
+  private String sendUntilAnswered(List<Invocation> requests, long index, long limitNanos) {
     long end = time.nanos() + limitNanos;
     String error = "";
-    for (int process = NEWCOMER; !isStopped.getAsBoolean(); process++) {
-      int attempt = (process - NEWCOMER) % requests.size();
+    for (int process = UNUSED_PROCESS; !isStopped.getAsBoolean(); process++) {
+      int attempt = (process - UNUSED_PROCESS) % requests.size();
       Invocation request = requests.get(attempt);
       Optional<Completion> completion = send(request, index + attempt, process);
       if (completion.filter(ended -> isAnswer(request, ended)).isPresent()) {
@@ -99,7 +102,7 @@ record FinalRequestCheck(Cluster cluster, Time time, RunPlan plan, BooleanSuppli
           completion
               .map(ended -> String.valueOf(ended.extra().getOrDefault("error", "unknown outcome")))
               .orElse("no answer");
-      if (time.nanos() >= end || time.await(RETRY, isStopped)) {
+      if (time.nanos() >= end || time.await(RETRY_DELAY, isStopped)) {
         return error;
       }
     }
@@ -109,7 +112,7 @@ record FinalRequestCheck(Cluster cluster, Time time, RunPlan plan, BooleanSuppli
   private static boolean isAnswer(Invocation request, Completion completion) {
     return switch (completion.type()) {
       case OK -> true;
-      case FAIL -> !UNCONDITIONAL.contains(request.f());
+      case FAIL -> !UNCONDITIONAL_OPERATIONS.contains(request.f());
       case INVOKE, INFO -> false;
     };
   }
@@ -119,7 +122,7 @@ record FinalRequestCheck(Cluster cluster, Time time, RunPlan plan, BooleanSuppli
     try (Client client = cluster.open(process)) {
       client.invoke(request.op(index, 0, process), completion -> ended[0] = completion);
       boolean unused =
-          time.await(plan.limits().op(), () -> ended[0] != null || isStopped.getAsBoolean());
+          time.await(plan.timeouts().op(), () -> ended[0] != null || isStopped.getAsBoolean());
     }
     return Optional.ofNullable(ended[0]);
   }

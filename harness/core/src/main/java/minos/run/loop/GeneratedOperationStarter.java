@@ -13,7 +13,7 @@ import minos.time.Time;
 /** Starts the load from a generator, at the pace of the store. */
 final class GeneratedOperationStarter implements OperationStarter {
 
-  /** How soon the load goes on when the store answers again. */
+  /** How soon the load resumes once the store answers again. */
   private static final long RESERVE_POLL_NANOS = 2_000_000;
 
   private final Generator load;
@@ -34,26 +34,29 @@ final class GeneratedOperationStarter implements OperationStarter {
     queue.delayBy(this::delayNanos);
   }
 
-  /** Starts what this returns for each generated operation. */
-  GeneratedOperationStarter replacing(UnaryOperator<Invocation> other) {
-    replacement = other;
+  /** Passes each generated operation through the given function, and starts the result instead. */
+  GeneratedOperationStarter withReplacement(UnaryOperator<Invocation> replacer) {
+    replacement = replacer;
     return this;
   }
 
-  /** Starts operations no faster than this allows, and tells it how long they take. */
-  GeneratedOperationStarter at(Optional<AdaptiveRate> adaptive) {
+  /** Limits the load to the given rate, and reports latencies to it. */
+  GeneratedOperationStarter withRate(Optional<AdaptiveRate> adaptive) {
     rate = adaptive;
     return this;
   }
 
-  /** Turns some reads to the objects that this suspects, and tells it all outcomes. */
-  GeneratedOperationStarter with(Optional<Rereads> planned) {
+  /**
+   * Lets the given {@link Rereads} redirect some reads to suspect objects, and reports all outcomes
+   * to it.
+   */
+  GeneratedOperationStarter withRereads(Optional<Rereads> planned) {
     rereads = planned;
     return this;
   }
 
   /** Starts operations more slowly while most clients hang. */
-  GeneratedOperationStarter keeping(ClientReserve clients) {
+  GeneratedOperationStarter withReserve(ClientReserve clients) {
     reserve = Optional.of(clients);
     return this;
   }
@@ -65,7 +68,7 @@ final class GeneratedOperationStarter implements OperationStarter {
 
   @Override
   public Generator unused() {
-    return Generators.sequence(queue.left().toArray(Generator[]::new));
+    return Generators.sequence(queue.remaining().toArray(Generator[]::new));
   }
 
   @Override
@@ -76,7 +79,8 @@ final class GeneratedOperationStarter implements OperationStarter {
   @Override
   public Generator stop() {
     Generator last =
-        Generators.sequence(queue.left().stream().map(Generator::last).toArray(Generator[]::new));
+        Generators.sequence(
+            queue.remaining().stream().map(Generator::last).toArray(Generator[]::new));
     queue.clear();
     return last;
   }
@@ -95,7 +99,7 @@ final class GeneratedOperationStarter implements OperationStarter {
   }
 
   private void beginGenerated(Invocation generated) {
-    rate.ifPresent(it -> it.began(recorder.nanos()));
+    rate.ifPresent(it -> it.recordStart(recorder.nanos()));
     begin(replacement.apply(rereads.map(it -> it.replace(generated)).orElse(generated)));
   }
 
@@ -107,7 +111,7 @@ final class GeneratedOperationStarter implements OperationStarter {
   private void end(Invocation invocation, Completion completion, long beganNanos) {
     // The process of this operation is free now.
     rereads
-        .flatMap(it -> it.ended(invocation, completion.type(), beganNanos, recorder.nanos()))
+        .flatMap(it -> it.followUp(invocation, completion.type(), beganNanos, recorder.nanos()))
         .filter(any -> !queue.isEmpty())
         .ifPresent(this::begin);
     if (completion.type() == Op.Type.OK) {

@@ -23,17 +23,17 @@ import org.jspecify.annotations.Nullable;
  * Gives every operation its index and time and passes it to a sink. Keeps only counts, since the
  * operations of a run may not fit in memory.
  */
-final class HistoryRecorder implements Nemesis.Witness {
+final class HistoryRecorder implements Nemesis.LoadProgress {
   private static final int LATENCY_DIGITS = 3;
 
   private final Time time;
-  private final long began;
+  private final long startNanos;
   private final Consumer<Op> sink;
   private final Map<String, Tally> tallies = new TreeMap<>();
   private final Tally total = new Tally();
   private final FaultObserver observer;
   private final Map<String, Coverage.Successes> successes = new HashMap<>();
-  private final ChangedObjects changed = new ChangedObjects();
+  private final ChangedObjects changedObjects = new ChangedObjects();
   private long index;
   private @Nullable RuntimeException failure;
 
@@ -41,32 +41,32 @@ final class HistoryRecorder implements Nemesis.Witness {
   HistoryRecorder(Time time, Consumer<Op> sink, FaultObserver observer) {
     this.observer = observer;
     this.time = time;
-    this.began = time.nanos();
+    this.startNanos = time.nanos();
     this.sink = sink;
   }
 
   @Override
   public long nanos() {
-    return time.nanos() - began;
+    return time.nanos() - startNanos;
   }
 
   @Override
-  public long begun() {
+  public long startedOps() {
     return total.begun;
   }
 
   @Override
-  public long ended() {
+  public long completedOps() {
     return total.ok + total.fail + total.info;
   }
 
   @Override
-  public long ok() {
+  public long okOps() {
     return total.ok;
   }
 
-  ChangedObjects changed() {
-    return changed;
+  ChangedObjects changedObjects() {
+    return changedObjects;
   }
 
   FaultObserver observer() {
@@ -74,33 +74,35 @@ final class HistoryRecorder implements Nemesis.Witness {
   }
 
   /**
-   * @param node to which the run has sent the operation; empty if its client chooses
+   * Records an invocation.
+   *
+   * @param node the node to which the operation was sent; empty if the client chooses
    */
-  Op invoked(int process, Invocation invocation, String node) {
-    observer.invoked(node);
+  Op recordInvocation(int process, Invocation invocation, String node) {
+    observer.recordInvocation(node);
     total.begun++;
     tally(invocation.f()).begun++;
     Op op = record(invocation.op(index, nanos(), process));
-    changed.invoked(op);
+    changedObjects.onInvocation(op);
     return op;
   }
 
-  void completed(Op invocation, Completion completion, String node) {
+  void recordCompletion(Op invocation, Completion completion, String node) {
     Op op = record(invocation.process(), invocation.f(), invocation.key(), completion);
     total.count(op.type());
     Tally tally = tally(op.f());
     tally.count(op.type());
     tally.firstError = tally.firstError.or(() -> SuccessRate.error(op));
-    observer.completed(invocation, node, op.type(), op.time());
+    observer.recordCompletion(invocation, node, op.type(), op.time());
     if (op.type() == Op.Type.FAIL) {
-      changed.failed(invocation);
+      changedObjects.onFailure(invocation);
     }
     if (op.type() == Op.Type.OK) {
       boolean changes = OperationEffect.of(invocation.f(), invocation.value()).changes();
-      String answering = String.valueOf(completion.extra().getOrDefault("node", node));
-      changed.succeeded(invocation, completion.value(), answering);
+      String answeringNode = String.valueOf(completion.extra().getOrDefault("node", node));
+      changedObjects.onSuccess(invocation, completion.value(), answeringNode);
       successes.merge(
-          answering,
+          answeringNode,
           new Coverage.Successes(changes ? 0 : 1, changes ? 1 : 0),
           Coverage.Successes::plus);
       tally.latency.recordValue(op.time() - invocation.time());
@@ -108,15 +110,18 @@ final class HistoryRecorder implements Nemesis.Witness {
   }
 
   /** Records the invocation or the completion of a fault or of its healing. */
-  void nemesis(Invocation asked, Completion said) {
-    record(Op.NEMESIS, asked.f(), asked.key(), said);
+  void recordNemesis(Invocation invocation, Completion completion) {
+    record(Op.NEMESIS, invocation.f(), invocation.key(), completion);
   }
 
   Counts counts() {
     return total.counts();
   }
 
-  /** Successful operations by the node that answered; by the empty name if that is unknown. */
+  /**
+   * Successful operations by the node that answered; the key is the empty string if the node is
+   * unknown.
+   */
   Map<String, Coverage.Successes> successes() {
     return Map.copyOf(successes);
   }
@@ -136,17 +141,17 @@ final class HistoryRecorder implements Nemesis.Witness {
    *
    * @return the exception, to be thrown
    */
-  <E extends RuntimeException> E fail(E why) {
+  <E extends RuntimeException> E fail(E exception) {
     if (failure == null) {
-      failure = why;
+      failure = exception;
     }
-    return why;
+    return exception;
   }
 
   /**
    * Throws the exception that made the run fail, if there is one.
    *
-   * @throws RuntimeException what was noted by {@link #fail}
+   * @throws RuntimeException the first exception passed to {@link #fail}
    */
   void throwIfFailed() {
     if (failure != null) {
@@ -154,8 +159,17 @@ final class HistoryRecorder implements Nemesis.Witness {
     }
   }
 
-  private Op record(int process, String f, @Nullable Object key, Completion said) {
-    return record(new Op(index, nanos(), process, said.type(), f, key, said.value(), said.extra()));
+  private Op record(int process, String f, @Nullable Object key, Completion completion) {
+    return record(
+        new Op(
+            index,
+            nanos(),
+            process,
+            completion.type(),
+            f,
+            key,
+            completion.value(),
+            completion.extra()));
   }
 
   private Op record(Op op) {

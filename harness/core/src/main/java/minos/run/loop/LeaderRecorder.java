@@ -14,22 +14,22 @@ import minos.time.Attempt;
 import minos.time.Time;
 
 /**
- * Asks the nodes which of them leads: for the status of the run, and for its history if they report
- * it in no other way.
+ * Polls the nodes for the leader. The result goes to the run's status, and to its history if the
+ * nodes report leaders in no other way.
  */
 final class LeaderRecorder {
   /**
-   * The pause after an answer, as a multiple of the time that it took, so that questions do not
-   * slow the nodes down.
+   * The pause after a poll, as a multiple of the poll's duration, so that polling does not slow the
+   * nodes down.
    */
   private static final long PAUSE_PER_ANSWER_TIME = 5;
 
   private final Cluster cluster;
   private final Time time;
   private final HistoryRecorder recorder;
-  private boolean asking;
+  private boolean isPolling;
 
-  /** Whether the leaders have changed since the open question was asked. */
+  /** Whether the leaders have changed since the pending poll began. */
   private boolean isOutdated;
 
   /**
@@ -41,7 +41,7 @@ final class LeaderRecorder {
   private Optional<String> formerLeader = Optional.empty();
   private int changes;
 
-  private long pausesUntil;
+  private long nextPollNanos;
   private List<String> leaders = List.of();
   private Optional<RunResult.LeaderChange> lastChange = Optional.empty();
 
@@ -56,31 +56,31 @@ final class LeaderRecorder {
     return leaders.stream().findFirst();
   }
 
-  /** The node that leads, or that led last; empty if none ever did. */
+  /** The current or most recent leader; empty if there never was one. */
   Optional<String> last() {
     return lastLeader;
   }
 
-  /** The node that led before that one; empty if there is none. */
+  /** The leader before {@link #last}; empty if there is none. */
   Optional<String> former() {
     return formerLeader;
   }
 
   /**
-   * Asks now, and makes the cluster ask its nodes often, since a fault waits for the next leader.
+   * Polls now, and makes the cluster poll its nodes often, since a fault waits for the next leader.
    */
   void expectElection() {
     cluster.expectElection();
-    read();
+    poll();
   }
 
-  /** Asks as soon as possible, since the cluster knows of a change. */
-  void readChange() {
-    isOutdated = asking;
-    read();
+  /** Polls as soon as possible, since the cluster has reported a leader change. */
+  void pollAfterChange() {
+    isOutdated = isPolling;
+    poll();
   }
 
-  /** When the leaders last changed, as far as the nodes were asked; empty if none ever led. */
+  /** The last leader change that polling has seen; empty if there never was a leader. */
   Optional<RunResult.LeaderChange> lastChange() {
     return lastChange;
   }
@@ -90,66 +90,70 @@ final class LeaderRecorder {
     return lastLeader.isPresent() ? OptionalInt.of(changes) : OptionalInt.empty();
   }
 
-  /** Whether the store has leaders, and names them. */
+  /** Whether the store has leaders and reports them. */
   boolean areExpected() {
     return cluster.answersWhoLeads() || lastLeader.isPresent();
   }
 
-  /** Whether the store has leaders, but none is known now. */
-  boolean isAwaited() {
-    read();
+  /** Starts a poll, and returns whether the store has leaders but none is known now. */
+  boolean pollLeaderMissing() {
+    poll();
     return areExpected() && !hasLeader;
   }
 
-  /** Whether the last question has been answered. */
+  /** Whether the last poll has completed. */
   boolean isAnswered() {
-    return !asking;
+    return !isPolling;
   }
 
-  /** Also asks between two status updates, since leaders can change within less than a second. */
-  void readAgain() {
-    if (cluster.answersWhoLeads() && recorder.nanos() >= pausesUntil) {
-      read();
+  /** Polls between two status updates too, since leaders can change in less than a second. */
+  void pollIfDue() {
+    if (cluster.answersWhoLeads() && recorder.nanos() >= nextPollNanos) {
+      poll();
     }
   }
 
-  /** Asks the nodes which of them leads, unless the last answers have not arrived yet. */
-  void read() {
+  /** Polls the nodes for the leader, unless a poll is still pending. */
+  void poll() {
     if (!isAnswered()) {
       return;
     }
-    asking = true;
-    long asked = recorder.nanos();
+    isPolling = true;
+    long startNanos = recorder.nanos();
     time.offload(
         () -> {
-          List<String> found = cluster.primaries();
-          hasLeader = !found.isEmpty();
-          return found;
+          List<String> reportedLeaders = cluster.primaries();
+          hasLeader = !reportedLeaders.isEmpty();
+          return reportedLeaders;
         },
         attempt -> {
-          asking = false;
-          long answered = recorder.nanos();
-          pausesUntil = answered + PAUSE_PER_ANSWER_TIME * (answered - asked);
-          answered(
-              attempt instanceof Attempt.Succeeded<List<String>>(var found) ? found : List.of());
+          isPolling = false;
+          long endNanos = recorder.nanos();
+          nextPollNanos = endNanos + PAUSE_PER_ANSWER_TIME * (endNanos - startNanos);
+          recordLeaders(
+              attempt instanceof Attempt.Succeeded<List<String>>(var reportedLeaders)
+                  ? reportedLeaders
+                  : List.of());
           if (isOutdated) {
-            readChange();
+            pollAfterChange();
           }
         });
   }
 
-  private void answered(List<String> found) {
-    if (cluster.answersWhoLeads() && !found.equals(leaders)) {
-      recorder.nemesis(
-          new Invocation(Op.LEADERS, null, null), new Completion(Op.Type.INFO, found, Map.of()));
+  private void recordLeaders(List<String> reportedLeaders) {
+    if (cluster.answersWhoLeads() && !reportedLeaders.equals(leaders)) {
+      recorder.recordNemesis(
+          new Invocation(Op.LEADERS, null, null),
+          new Completion(Op.Type.INFO, reportedLeaders, Map.of()));
     }
-    if (!found.equals(leaders)) {
-      lastChange = Optional.of(new RunResult.LeaderChange(recorder.nanos(), found));
+    if (!reportedLeaders.equals(leaders)) {
+      lastChange = Optional.of(new RunResult.LeaderChange(recorder.nanos(), reportedLeaders));
     }
-    // A deposed leader that outlasts its successor's claim has not been elected.
-    boolean isElected = !found.isEmpty() && !leaders.contains(found.getFirst());
-    leaders = found;
-    if (!found.isEmpty()) {
+    // It is not an election if a deposed leader still claims to lead after its successor has
+    // stopped.
+    boolean isElected = !reportedLeaders.isEmpty() && !leaders.contains(reportedLeaders.getFirst());
+    leaders = reportedLeaders;
+    if (!reportedLeaders.isEmpty()) {
       if (lastLeader.isPresent() && !lastLeader.equals(current())) {
         changes++;
         formerLeader = lastLeader;
@@ -160,7 +164,8 @@ final class LeaderRecorder {
       recorder
           .observer()
           .events()
-          .add(new StoreEvent(StoreEvent.Kind.LEADER, found.getFirst()), recorder.nanos());
+          .add(
+              new StoreEvent(StoreEvent.Kind.LEADER, reportedLeaders.getFirst()), recorder.nanos());
     }
   }
 
@@ -168,7 +173,7 @@ final class LeaderRecorder {
   void watchStore(Runnable onElection) {
     StoreEvents events = recorder.observer().events();
     events.listen(event -> {
-      // A store that names no leader may have elected one whenever nodes come back.
+      // A store that reports no leader may have elected one whenever nodes come back.
       boolean isBack = event == StoreEvent.Kind.HEAL || event == StoreEvent.Kind.RESTART;
       if (event == StoreEvent.Kind.LEADER || (isBack && !areExpected())) {
         onElection.run();
@@ -179,7 +184,7 @@ final class LeaderRecorder {
             0,
             () -> {
               if (event.kind() == StoreEvent.Kind.LEADER) {
-                readChange();
+                pollAfterChange();
               } else {
                 events.add(event, recorder.nanos());
               }

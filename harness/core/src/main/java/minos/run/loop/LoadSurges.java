@@ -12,20 +12,24 @@ final class LoadSurges {
   /** How long before a fault begins or ends the load rises. */
   static final long BEFORE_NANOS = 100_000_000;
 
-  /** How long the load stays high after that. */
+  /** How long the load stays high after a fault has begun or ended. */
   static final long AFTER_NANOS = 100_000_000;
 
-  /** Some changes take many seconds, such as the restart of a slow server. */
+  /**
+   * Limits a surge during a slow change: restarting a slow server, for example, takes many seconds.
+   */
   private static final long DURING_NANOS_MAX = 500_000_000;
 
   private final OperationStarter load;
   private final int factor;
   private final Time time;
-  private Time.@Nullable Timer begin;
-  private Time.@Nullable Timer end;
+  private Time.@Nullable Timer startTimer;
+  private Time.@Nullable Timer endTimer;
 
   /**
-   * @param factor how many times as high the rate is during a surge; 1 for none
+   * Creates the surges for a load.
+   *
+   * @param factor multiplies the rate during a surge; 1 for no surges
    */
   LoadSurges(OperationStarter load, int factor, Time time) {
     this.load = load;
@@ -33,15 +37,18 @@ final class LoadSurges {
     this.time = time;
   }
 
-  /** Plans a surge around the next begin or end of a fault, instead of the one planned before. */
+  /**
+   * Schedules a surge around the next start or end of a fault, replacing any surge scheduled
+   * before.
+   */
   void expectChangeIn(long nanos) {
     if (factor == 1) {
       return;
     }
-    if (begin != null) {
-      begin.cancel();
+    if (startTimer != null) {
+      startTimer.cancel();
     }
-    begin =
+    startTimer =
         time.after(Math.max(0, nanos - BEFORE_NANOS), () -> surgeFor(BEFORE_NANOS + AFTER_NANOS));
   }
 
@@ -58,16 +65,16 @@ final class LoadSurges {
     if (factor == 1) {
       return;
     }
-    if (end == null) {
+    if (endTimer == null) {
       load.surge(factor);
     } else {
-      end.cancel();
+      endTimer.cancel();
     }
-    end = time.after(nanos, this::calmDown);
+    endTimer = time.after(nanos, this::endSurge);
   }
 
-  private void calmDown() {
-    end = null;
+  private void endSurge() {
+    endTimer = null;
     load.surge(1);
   }
 }

@@ -34,14 +34,16 @@ final class LogicalProcesses implements ClientPool, AutoCloseable {
   private final HistoryRecorder recorder;
   private final long timeoutNanos;
   private final ClientReserve reserve;
-  private final List<Place> places = new ArrayList<>();
-  private final ArrayDeque<Place> free = new ArrayDeque<>();
+  private final List<Slot> slots = new ArrayList<>();
+  private final ArrayDeque<Slot> freeSlots = new ArrayDeque<>();
   private Runnable onFree = () -> {};
   private boolean closed;
 
   /**
-   * @param clients of the first processes
-   * @param connections opens those of later ones
+   * Creates one process for each client.
+   *
+   * @param clients the clients of the initial processes
+   * @param connections opens the clients of later processes
    * @param router empty if clients choose their nodes themselves
    */
   LogicalProcesses(
@@ -58,9 +60,9 @@ final class LogicalProcesses implements ClientPool, AutoCloseable {
     this.timeoutNanos = timeout.toNanos();
     this.reserve = new ClientReserve(clients.size(), timeoutNanos);
     for (int process = 0; process < clients.size(); process++) {
-      Place place = new Place(process, clients.get(process));
-      places.add(place);
-      free.add(place);
+      Slot slot = new Slot(process, clients.get(process));
+      slots.add(slot);
+      freeSlots.add(slot);
     }
   }
 
@@ -71,39 +73,39 @@ final class LogicalProcesses implements ClientPool, AutoCloseable {
 
   @Override
   public @Nullable Integer nextFree() {
-    Place place = free.peek();
-    return place == null ? null : place.process;
+    Slot slot = freeSlots.peek();
+    return slot == null ? null : slot.process;
   }
 
   ClientReserve reserve() {
     return reserve;
   }
 
-  int places() {
-    return places.size();
+  int slotCount() {
+    return slots.size();
   }
 
-  boolean isFree(int place) {
-    return free.contains(places.get(place));
-  }
-
-  @Override
-  public int open() {
-    return places.size() - free.size();
+  boolean isFree(int slot) {
+    return freeSlots.contains(slots.get(slot));
   }
 
   @Override
-  public void begin(Invocation invocation, Consumer<Completion> ended) {
-    free.remove().begin(invocation, ended);
+  public int pendingCount() {
+    return slots.size() - freeSlots.size();
   }
 
-  /** Starts an operation on the process with this position, which must be free. */
-  void begin(int place, Invocation invocation, Consumer<Completion> ended) {
-    Place taken = places.get(place);
-    if (!free.remove(taken)) {
-      throw new IllegalStateException("place " + place + " is not free");
+  @Override
+  public void begin(Invocation invocation, Consumer<Completion> onCompletion) {
+    freeSlots.remove().begin(invocation, onCompletion);
+  }
+
+  /** Starts an operation on the process in the given slot, which must be free. */
+  void begin(int slot, Invocation invocation, Consumer<Completion> onCompletion) {
+    Slot taken = slots.get(slot);
+    if (!freeSlots.remove(taken)) {
+      throw new IllegalStateException("place " + slot + " is not free");
     }
-    taken.begin(invocation, ended);
+    taken.begin(invocation, onCompletion);
   }
 
   /** Closes all clients, even if some throw; later completions are ignored. */
@@ -114,9 +116,9 @@ final class LogicalProcesses implements ClientPool, AutoCloseable {
     }
     closed = true;
     List<RuntimeException> failures = new ArrayList<>();
-    for (Place place : places) {
+    for (Slot slot : slots) {
       try {
-        place.client.close();
+        slot.client.close();
       } catch (RuntimeException e) {
         failures.add(e);
       }
@@ -128,13 +130,13 @@ final class LogicalProcesses implements ClientPool, AutoCloseable {
     }
   }
 
-  private IllegalStateException broken(Op op, String what) {
+  private IllegalStateException failOnClientBug(Op op, String problem) {
     return recorder.fail(
         new IllegalStateException(
             "the client of process "
                 + op.process()
                 + " "
-                + what
+                + problem
                 + " (index "
                 + op.index()
                 + ", "
@@ -145,50 +147,52 @@ final class LogicalProcesses implements ClientPool, AutoCloseable {
   /** An open operation. */
   private static final class Pending {
     private final Op op;
-    private final Consumer<Completion> ended;
-    private final Optional<ClientRouter.Trip> trip;
+    private final Consumer<Completion> onCompletion;
+    private final Optional<ClientRouter.RoutedOperation> trip;
     private boolean answered;
     private boolean givenUp;
 
-    Pending(Op op, Consumer<Completion> ended, Optional<ClientRouter.Trip> trip) {
+    Pending(Op op, Consumer<Completion> onCompletion, Optional<ClientRouter.RoutedOperation> trip) {
       this.op = op;
-      this.ended = ended;
+      this.onCompletion = onCompletion;
       this.trip = trip;
     }
   }
 
   /** A slot for one process at a time. */
-  private final class Place {
+  private final class Slot {
     private int process;
     private Client client;
     private @Nullable Pending pending;
-    private boolean watched;
+    private boolean isTimerSet;
 
     /** The node of the latest operation; empty if the client chooses. */
     private String node = "";
 
-    Place(int process, Client client) {
+    Slot(int process, Client client) {
       this.process = process;
       this.client = client;
     }
 
-    void begin(Invocation invocation, Consumer<Completion> ended) {
-      int connection = connections.number(process % places.size());
-      Optional<ClientRouter.Trip> trip = router.map(it -> it.begin(connection, invocation));
+    void begin(Invocation invocation, Consumer<Completion> onCompletion) {
+      int connection = connections.connectionNumber(process % slots.size());
+      Optional<ClientRouter.RoutedOperation> trip =
+          router.map(it -> it.begin(connection, invocation));
       Invocation sent = trip.map(it -> moveTo(it.node(), invocation)).orElse(invocation);
-      Pending begun = new Pending(recorder.invoked(process, sent, node), ended, trip);
-      pending = begun;
-      reserve.began(begun.op);
-      watch(timeoutNanos);
+      Pending operation =
+          new Pending(recorder.recordInvocation(process, sent, node), onCompletion, trip);
+      pending = operation;
+      reserve.recordStart(operation.op);
+      scheduleTimeoutCheck(timeoutNanos);
       try {
-        client.invoke(begun.op, completion -> answer(begun, completion));
+        client.invoke(operation.op, completion -> onAnswer(operation, completion));
       } catch (RuntimeException e) {
         recorder.throwIfFailed();
-        if (begun.answered) {
+        if (operation.answered) {
           throw e;
         }
-        if (e instanceof ClientContractViolationException unusable) {
-          throw recorder.fail(unusable);
+        if (e instanceof ClientContractViolationException violation) {
+          throw recorder.fail(violation);
         }
         if (e instanceof IllegalArgumentException) {
           throw recorder.fail(
@@ -196,58 +200,58 @@ final class LogicalProcesses implements ClientPool, AutoCloseable {
                   "the client does not support this operation of the workload: " + e.getMessage(),
                   e));
         }
-        giveUp(begun, "the client threw " + e);
+        giveUp(operation, "the client threw " + e);
       }
     }
 
     /**
-     * A transaction at another node gets a new process: stores promise the order of a session only
-     * for one connection, and the checker takes each process for a session.
+     * A transaction at another node gets a new process: stores guarantee session order only within
+     * one connection, and the checker treats each process as a session.
      */
     private Invocation moveTo(String next, Invocation invocation) {
       if (invocation.f().equals("txn") && !node.isEmpty() && !node.equals(next)) {
-        process += places.size();
+        process += slots.size();
       }
       node = next;
-      return NodeSwitches.at(next, invocation);
+      return NodeSwitches.routeTo(next, invocation);
     }
 
-    private void answer(Pending asked, Completion completion) {
+    private void onAnswer(Pending operation, Completion completion) {
       if (closed) {
         return;
       }
-      if (asked.answered) {
-        throw broken(asked.op, "completed an operation twice");
+      if (operation.answered) {
+        throw failOnClientBug(operation.op, "completed an operation twice");
       }
-      asked.answered = true;
+      operation.answered = true;
       if (completion.type() == Op.Type.INVOKE) {
-        throw broken(asked.op, "completed an operation with invoke");
+        throw failOnClientBug(operation.op, "completed an operation with invoke");
       }
-      if (!asked.givenUp) {
-        end(asked, completion, completion.type() == Op.Type.INFO);
+      if (!operation.givenUp) {
+        end(operation, completion, completion.type() == Op.Type.INFO);
       }
     }
 
-    private void giveUp(Pending asked, String why) {
-      asked.givenUp = true;
-      Op.Type type = asked.op.f().equals(READ) ? Op.Type.FAIL : Op.Type.INFO;
+    private void giveUp(Pending operation, String why) {
+      operation.givenUp = true;
+      Op.Type type = operation.op.f().equals(READ) ? Op.Type.FAIL : Op.Type.INFO;
       Map<String, Object> extra = new TreeMap<>(Map.of("error", why));
-      asked.trip.ifPresent(trip -> extra.put("node", trip.node()));
-      end(asked, new Completion(type, asked.op.value(), extra), true);
+      operation.trip.ifPresent(trip -> extra.put("node", trip.node()));
+      end(operation, new Completion(type, operation.op.value(), extra), true);
     }
 
-    private void end(Pending asked, Completion completion, boolean inDoubt) {
-      recorder.completed(asked.op, completion, node);
-      reserve.ended(asked.op, completion.type(), recorder.nanos());
-      asked.trip.ifPresent(trip -> trip.end(completion.type()));
+    private void end(Pending operation, Completion completion, boolean inDoubt) {
+      recorder.recordCompletion(operation.op, completion, node);
+      reserve.recordCompletion(operation.op, completion.type(), recorder.nanos());
+      operation.trip.ifPresent(trip -> trip.end(completion.type()));
       pending = null;
       if (inDoubt) {
         client.close();
-        process += places.size();
-        client = connections.open(process % places.size(), process);
+        process += slots.size();
+        client = connections.open(process % slots.size(), process);
       }
-      free.add(this);
-      asked.ended.accept(completion);
+      freeSlots.add(this);
+      operation.onCompletion.accept(completion);
       onFree.run();
     }
 
@@ -255,19 +259,19 @@ final class LogicalProcesses implements ClientPool, AutoCloseable {
      * Uses one timer at a time, which checks again when it expires: a timer for each operation
      * would fill the queue of a busy run.
      */
-    private void watch(long nanos) {
-      if (!watched) {
-        watched = true;
-        time.after(nanos, this::look);
+    private void scheduleTimeoutCheck(long nanos) {
+      if (!isTimerSet) {
+        isTimerSet = true;
+        time.after(nanos, this::checkTimeout);
       }
     }
 
-    private void look() {
-      watched = false;
+    private void checkTimeout() {
+      isTimerSet = false;
       if (pending != null) {
-        long left = pending.op.time() + timeoutNanos - recorder.nanos();
-        if (left > 0) {
-          watch(left);
+        long remainingNanos = pending.op.time() + timeoutNanos - recorder.nanos();
+        if (remainingNanos > 0) {
+          scheduleTimeoutCheck(remainingNanos);
         } else {
           giveUp(pending, "no answer within " + timeoutNanos / 1_000_000 + " ms");
         }

@@ -15,29 +15,32 @@ final class Lookahead {
   private Lookahead() {}
 
   /**
-   * @param process gives the process that asks for an operation, from the number of earlier ones
-   * @param stepsMax how often the generator is asked at most
+   * Returns the operations that the generator would start.
+   *
+   * @param process maps the number of operations so far to the process that asks for the next one
+   * @param stepsMax the maximum number of calls to the generator
    */
   static List<Invocation> of(
       Generator generator, long startNanos, IntUnaryOperator process, int stepsMax) {
-    List<Invocation> found = new ArrayList<>();
-    Generator left = generator;
+    List<Invocation> invocations = new ArrayList<>();
+    Generator remaining = generator;
     long nanos = startNanos;
     for (int step = 0; step < stepsMax; step++) {
-      switch (left.next(new Generator.Context(nanos, process.applyAsInt(found.size())))) {
+      switch (remaining.next(
+          new Generator.Context(nanos, process.applyAsInt(invocations.size())))) {
         case Next.Invoke(Invocation invocation, Generator rest) -> {
-          found.add(invocation);
-          left = rest;
+          invocations.add(invocation);
+          remaining = rest;
         }
         case Next.Wait(long until, Generator rest) -> {
           nanos = Math.max(nanos, until);
-          left = rest;
+          remaining = rest;
         }
         case Next.Done() -> {
-          return found;
+          return invocations;
         }
       }
     }
-    return found;
+    return invocations;
   }
 }

@@ -1,20 +1,20 @@
 package minos.run.loop;
 
 /**
- * Follows the median time of successful operations. A mean would follow the few that a fault holds
- * up.
+ * Tracks the median latency of successful operations. A mean would be skewed by the few operations
+ * that a fault delays.
  */
 final class MedianLatency {
-  /** It moves by one part in this many for each operation. */
-  private static final int INERTIA = 16;
+  /** Each operation moves the estimate by its current value divided by this number. */
+  private static final int STEP_DIVISOR = 16;
 
-  /** An operation that takes this many times as long probably hangs. */
-  private static final int OVERDUE = 4;
+  /** An operation that takes this multiple of the median probably hangs. */
+  private static final int OVERDUE_FACTOR = 4;
 
   private long nanos = 20_000_000;
 
   void add(long tookNanos) {
-    nanos += (tookNanos > nanos ? 1 : -1) * (1 + nanos / INERTIA);
+    nanos += (tookNanos > nanos ? 1 : -1) * (1 + nanos / STEP_DIVISOR);
   }
 
   long nanos() {
@@ -22,6 +22,6 @@ final class MedianLatency {
   }
 
   boolean isOverdue(long waitedNanos) {
-    return waitedNanos > OVERDUE * nanos;
+    return waitedNanos > OVERDUE_FACTOR * nanos;
   }
 }

@@ -31,19 +31,19 @@ final class NemesisProcess {
   private final HistoryRecorder recorder;
   private final LoadSurges surges;
   private final long callLimitNanos;
-  private final FaultPacer schedule;
+  private final FaultPacer pacer;
   private final FaultObserver observer;
   private final Runnable onChange;
   private Time.@Nullable Timer timer;
 
   /** Calls that have not completed, with their footprints. */
-  private final Map<Call, FaultFootprint> underWay = new LinkedHashMap<>();
+  private final Map<Call, FaultFootprint> runningCalls = new LinkedHashMap<>();
 
   /** The time that injecting and healing has taken, without the calls that are under way. */
   private long callNanos;
 
   /** The event that the schedule is waiting for. */
-  private Optional<StoreEvent.Kind> awaited = Optional.empty();
+  private Optional<StoreEvent.Kind> awaitedEvent = Optional.empty();
 
   /** Whether the schedule waits for the call that began last. */
   private boolean isAwaitingCall;
@@ -53,34 +53,35 @@ final class NemesisProcess {
   private boolean stopped;
 
   /**
+   * Creates the process and subscribes it to the store's events.
+   *
    * @param onChange runs whenever a fault has begun or ended
    */
   NemesisProcess(
       Nemesis nemesis,
-      FaultPacer schedule,
+      FaultPacer pacer,
       Runnable onChange,
       Time time,
       HistoryRecorder recorder,
       LoadSurges surges,
       RunTimeouts limits) {
     this.nemesis = nemesis;
-    this.schedule = schedule;
+    this.pacer = pacer;
     this.observer = recorder.observer();
     this.onChange = onChange;
     this.time = time;
     this.recorder = recorder;
     this.surges = surges;
     this.callLimitNanos = limits.faultCall().toNanos();
-    observer.events().listen(this::saw);
+    observer.events().listen(this::onStoreEvent);
   }
 
   /**
-   * Goes on in a task of its own, since an event is noticed in the middle of recording something
-   * else.
+   * Advances in a separate task, since events are detected while something else is being recorded.
    */
-  private void saw(StoreEvent.Kind event) {
-    if (awaited.equals(Optional.of(event)) && !stopped) {
-      awaited = Optional.empty();
+  private void onStoreEvent(StoreEvent.Kind event) {
+    if (awaitedEvent.equals(Optional.of(event)) && !stopped) {
+      awaitedEvent = Optional.empty();
       advanceIn(0);
     }
   }
@@ -102,9 +103,9 @@ final class NemesisProcess {
       return;
     }
     cancelTimer();
-    awaited = Optional.empty();
+    awaitedEvent = Optional.empty();
     long now = recorder.nanos();
-    Next next = schedule.next(now);
+    Next next = pacer.next(now);
     switch (next) {
       case Next.Begin(
               FaultAction action,
@@ -116,24 +117,24 @@ final class NemesisProcess {
           nemesis.disarm();
         }
         if (!blocking.isEmpty()) {
-          return; // the completion of a running call calls this again
+          return; // this method is called again when a running call completes
         }
-        schedule.take(next, now);
+        pacer.consume(next, now);
         if (!isAwaited) {
           // In simulated time, a call returns only after it has completed.
-          Time.Timer ignored = time.after(1, this::startBesides);
+          Time.Timer ignored = time.after(1, this::advanceConcurrently);
         }
         isAwaitingCall = isAwaited;
         call(action, isArmed(action) && !isAwaited ? this::advanceUnlessAwaiting : this::advance);
       }
       case Next.Wait(long until, FaultSchedule rest) -> {
-        schedule.take(next, now);
+        pacer.consume(next, now);
         surges.expectChangeIn(until - now);
         advanceIn(Math.max(1, until - now));
       }
       case Next.Await(StoreEvent.Kind event, long until, FaultSchedule rest) -> {
-        schedule.take(next, now);
-        awaited = Optional.of(event);
+        pacer.consume(next, now);
+        awaitedEvent = Optional.of(event);
         advanceIn(Math.max(1, until - now));
       }
       case Next.Done done -> stopped = true;
@@ -141,8 +142,8 @@ final class NemesisProcess {
   }
 
   /** Performs the next action while earlier ones are still running. */
-  private void startBesides() {
-    if (!underWay.isEmpty()) {
+  private void advanceConcurrently() {
+    if (!runningCalls.isEmpty()) {
       advance();
     }
   }
@@ -152,7 +153,7 @@ final class NemesisProcess {
    * for.
    */
   private void advanceUnlessAwaiting() {
-    if (!isAwaitingCall || underWay.isEmpty()) {
+    if (!isAwaitingCall || runningCalls.isEmpty()) {
       advance();
     }
   }
@@ -163,11 +164,11 @@ final class NemesisProcess {
 
   /** The running calls that have to complete before an action begins. */
   private List<Call> blockingCalls(FaultAction action) {
-    if (underWay.isEmpty()) {
+    if (runningCalls.isEmpty()) {
       return List.of();
     }
     FaultFootprint footprint = nemesis.footprint(action);
-    return underWay.entrySet().stream()
+    return runningCalls.entrySet().stream()
         .filter(call -> call.getValue().overlaps(footprint))
         .map(Map.Entry::getKey)
         .toList();
@@ -186,21 +187,21 @@ final class NemesisProcess {
   }
 
   /**
-   * Whether the load must go on for the faults to have their turns. Asked after each task, so the
-   * cheap test comes first.
+   * Whether the load must continue so that the remaining faults can be injected. Called after each
+   * task, so the cheap test comes first.
    *
-   * @param beyondNanos how much longer than planned the load has lasted
+   * @param overtimeNanos how much longer than planned the load has lasted
    */
-  boolean needsMoreLoad(long plannedNanos, long beyondNanos) {
-    long overdue = beyondNanos - schedule.delayNanos();
+  boolean needsMoreLoad(long plannedNanos, long overtimeNanos) {
+    long overdue = overtimeNanos - pacer.delayNanos();
     return overdue < 0
         || (!stopped
-            && schedule.hasFaultsToCome(plannedNanos)
-            && (schedule.lacksRequiredKind()
+            && pacer.hasFaultsToCome(plannedNanos)
+            && (pacer.lacksRequiredKind()
                 || overdue
                     < plannedNanos / 2
                         + callNanos
-                        + underWay.keySet().stream().mapToLong(Call::nanos).sum()));
+                        + runningCalls.keySet().stream().mapToLong(Call::elapsedNanos).sum()));
   }
 
   /** Whether a server did not start again after a fault. */
@@ -209,7 +210,7 @@ final class NemesisProcess {
   }
 
   boolean isBusy() {
-    return healing || !underWay.isEmpty();
+    return healing || !runningCalls.isEmpty();
   }
 
   /** Heals all active faults, with a few retries. */
@@ -223,9 +224,11 @@ final class NemesisProcess {
     healNext(nemesis.healingActions(), round);
   }
 
-  private void healNext(List<FaultAction> remedies, int round) {
-    if (!remedies.isEmpty()) {
-      call(remedies.getFirst(), () -> healNext(remedies.subList(1, remedies.size()), round));
+  private void healNext(List<FaultAction> healingActions, int round) {
+    if (!healingActions.isEmpty()) {
+      call(
+          healingActions.getFirst(),
+          () -> healNext(healingActions.subList(1, healingActions.size()), round));
     } else if (nemesis.healingActions().isEmpty() || round == HEAL_ROUNDS_MAX) {
       healing = false;
     } else {
@@ -234,16 +237,17 @@ final class NemesisProcess {
   }
 
   private void call(FaultAction action, Runnable then) {
-    Invocation asked = action.operation();
+    Invocation invocation = action.operation();
     surges.changeBegan();
-    observer.nemesisBegan();
+    observer.onNemesisAction();
     if (action instanceof FaultAction.Heal) {
       observer.guard().healingBegan();
     }
-    recorder.nemesis(asked, new Completion(Op.Type.INFO, asked.value(), asked.extra()));
-    long limitNanos = callLimitNanos * nemesis.turns(action);
+    recorder.recordNemesis(
+        invocation, new Completion(Op.Type.INFO, invocation.value(), invocation.extra()));
+    long limitNanos = callLimitNanos * nemesis.sequentialSteps(action);
     Call call = new Call(action, limitNanos, then);
-    underWay.put(call, nemesis.footprint(action));
+    runningCalls.put(call, nemesis.footprint(action));
     call.watchdog = time.after(limitNanos, call::giveUp);
     nemesis.perform(action, call::end);
   }
@@ -251,22 +255,22 @@ final class NemesisProcess {
   /** A running call to the nemesis. */
   private final class Call {
     private final FaultAction action;
-    private final Invocation asked;
+    private final Invocation invocation;
     private final long limitNanos;
     private final Runnable then;
-    private final long began = recorder.nanos();
+    private final long startNanos = recorder.nanos();
     private Time.@Nullable Timer watchdog;
-    private boolean over;
+    private boolean hasEnded;
 
     Call(FaultAction action, long limitNanos, Runnable then) {
       this.action = action;
-      this.asked = action.operation();
+      this.invocation = action.operation();
       this.limitNanos = limitNanos;
       this.then = then;
     }
 
-    long nanos() {
-      return recorder.nanos() - began;
+    long elapsedNanos() {
+      return recorder.nanos() - startNanos;
     }
 
     boolean isArmed() {
@@ -275,22 +279,22 @@ final class NemesisProcess {
 
     void giveUp() {
       String why = "no answer within " + limitNanos / 1_000_000 + " ms";
-      end(new Completion(Op.Type.INFO, asked.value(), Map.of("error", why)));
+      end(new Completion(Op.Type.INFO, invocation.value(), Map.of("error", why)));
     }
 
     void end(Completion completion) {
-      if (over) {
+      if (hasEnded) {
         return;
       }
-      over = true;
+      hasEnded = true;
       if (watchdog != null) {
         watchdog.cancel();
       }
-      recorder.nemesis(asked, completion);
-      underWay.remove(this);
-      callNanos += nanos();
-      if (underWay.isEmpty() && action instanceof FaultAction.Inject && !isArmed()) {
-        observer.faultBegan(nemesis.records(), recorder.nanos());
+      recorder.recordNemesis(invocation, completion);
+      runningCalls.remove(this);
+      callNanos += elapsedNanos();
+      if (runningCalls.isEmpty() && action instanceof FaultAction.Inject && !isArmed()) {
+        observer.onFaultInjected(nemesis.records(), recorder.nanos());
       }
       if (action instanceof FaultAction.Heal) {
         observer.guard().healingEnded(recorder.nanos());

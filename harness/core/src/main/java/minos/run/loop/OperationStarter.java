@@ -29,6 +29,9 @@ interface OperationStarter {
   /** Whether all operations have started. */
   boolean isEmpty();
 
-  /** Moves the operations of a script that are still to come, so that they meet their faults. */
+  /**
+   * Shifts the remaining operations of a script in time, so that they stay aligned with their
+   * faults.
+   */
   default void shift(long nanos) {}
 }

@@ -11,31 +11,34 @@ import minos.run.OperationEffect;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps clients from hiding what a fault has lost. A store that accepts writes before it answers
- * reads would have all its registers overwritten by the first read. So from the moment a fault is
- * healed, the register that changed last is only read, until a read succeeds.
+ * Keeps clients from overwriting the evidence of a lost write. If a store accepts writes before it
+ * answers reads, all its registers would be overwritten before the first read. So once a fault is
+ * being healed, the register that changed last gets reads instead of overwrites, until a read
+ * succeeds.
  */
 final class OverwriteGuard {
-  /** Changes that replace the state of an object whatever it is. */
+  /** Operations that replace the state of an object unconditionally. */
   private static final Set<String> OVERWRITES = Set.of("write", "put", "delete");
 
   private final long limitNanos;
   private final Map<Object, Invocation> reads = new HashMap<>();
-  private @Nullable Object lastChanged;
-  private @Nullable Object guarded;
+  private @Nullable Object lastChangedKey;
+  private @Nullable Object guardedKey;
 
-  /** When the healing ended; in the future while it goes on. */
+  /** When the healing ended; {@code Long.MAX_VALUE} while it is in progress. */
   private long healedNanos;
 
   /**
-   * @param limitNanos how long after a healing the guard lasts at most
+   * Creates a guard.
+   *
+   * @param limitNanos the longest time that a key stays guarded after healing
    */
   OverwriteGuard(long limitNanos) {
     this.limitNanos = limitNanos;
   }
 
   void healingBegan() {
-    guarded = guarded == null ? lastChanged : guarded;
+    guardedKey = guardedKey == null ? lastChangedKey : guardedKey;
     healedNanos = Long.MAX_VALUE;
   }
 
@@ -43,27 +46,28 @@ final class OverwriteGuard {
     healedNanos = nanos;
   }
 
-  void succeeded(Op invocation) {
+  void onSuccess(Op invocation) {
     Object key = invocation.key();
     OperationEffect effect = OperationEffect.of(invocation.f(), invocation.value());
     if (key == null) {
       return;
     }
     if (effect.changes()) {
-      lastChanged = key;
+      lastChangedKey = key;
     } else {
-      reads.computeIfAbsent(key, any -> NodeSwitches.anywhere(OpScript.invocation(invocation)));
+      reads.computeIfAbsent(
+          key, any -> NodeSwitches.routeAnywhere(OpScript.invocation(invocation)));
     }
-    if (effect.reads() && key.equals(guarded) && invocation.time() >= healedNanos) {
-      guarded = null;
+    if (effect.reads() && key.equals(guardedKey) && invocation.time() >= healedNanos) {
+      guardedKey = null;
     }
   }
 
-  /** The operation to start instead of this one; usually the same. */
+  /** Returns the operation to start in place of the given one; usually the same operation. */
   Invocation replace(Invocation next, long nanos) {
-    Object key = guarded;
+    Object key = guardedKey;
     if (key != null && nanos - limitNanos > healedNanos) {
-      guarded = null;
+      guardedKey = null;
       return next;
     }
     return key != null && key.equals(next.key()) && OVERWRITES.contains(next.f())

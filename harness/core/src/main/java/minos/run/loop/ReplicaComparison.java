@@ -21,7 +21,7 @@ import minos.run.readback.ObjectReads;
 import minos.run.readback.ReplicaAgreement;
 import minos.time.Time;
 
-/** Chooses what to ask the replicas after the healing, and keeps what came of it. */
+/** Chooses the requests that compare the replicas after healing, and keeps the results. */
 final class ReplicaComparison implements AutoCloseable {
   private final RunPlan plan;
   private final Cluster cluster;
@@ -29,7 +29,7 @@ final class ReplicaComparison implements AutoCloseable {
   private final ChangedObjects changed;
   private final SideClient.Source clients;
   private Optional<ReplicaAgreement> settling = Optional.empty();
-  private Optional<ReplicaAgreement> states = Optional.empty();
+  private Optional<ReplicaAgreement> stateComparison = Optional.empty();
 
   ReplicaComparison(
       RunPlan plan, Cluster cluster, Time time, ChangedObjects changed, SideClient.Source clients) {
@@ -41,28 +41,26 @@ final class ReplicaComparison implements AutoCloseable {
   }
 
   /**
-   * If reads may be stale, begins to wait until the nodes agree on what the final reads will ask.
+   * If reads may be stale, starts waiting until the nodes agree on the objects of the final reads.
    */
   void startSettling(Generator finalReads) {
-    if (plan.deep().readsSettle()) {
-      settling = Optional.of(agreement(questions(finalReads)).settlingFor(cluster.takeover()));
+    if (plan.background().awaitsConvergence()) {
+      settling = Optional.of(agreement(settlingReads(finalReads)).settlingFor(cluster.takeover()));
     }
   }
 
-  /** Begins to compare the states of the replicas, if the store shows them. */
+  /** Starts comparing the states of the replicas, if the store exposes them. */
   void startComparing(Stream<Long> ballastKeys) {
-    if (plan.deep().state() != StateRequest.NONE) {
-      states = Optional.of(agreement(stateQuestions(ballastKeys)));
+    if (plan.background().state() != StateRequest.NONE) {
+      stateComparison = Optional.of(agreement(stateRequests(ballastKeys)));
     }
   }
 
   boolean isDone() {
-    return states.or(() -> settling).map(ReplicaAgreement::isDone).orElse(true);
+    return stateComparison.or(() -> settling).map(ReplicaAgreement::isDone).orElse(true);
   }
 
-  /**
-   * Marks a final read at a node that has had its time to catch up, so that it must not be stale.
-   */
+  /** Marks a final read as not allowed to be stale, if its node has had time to catch up. */
   Invocation markIfSettled(Invocation read) {
     Object node = read.extra().getOrDefault(Client.CONTINUE_AT, "");
     if (settling.filter(it -> it.isDone() && it.nodes().contains(node.toString())).isEmpty()) {
@@ -73,54 +71,58 @@ final class ReplicaComparison implements AutoCloseable {
     return new Invocation(read.f(), read.key(), read.value(), extra);
   }
 
-  private List<Invocation> questions(Generator finalReads) {
-    List<Invocation> own =
-        FinalRequestCheck.sample(finalReads).stream().map(NodeSwitches::anywhere).toList();
+  private List<Invocation> settlingReads(Generator finalReads) {
+    List<Invocation> workloadReads =
+        FinalRequestCheck.sample(finalReads).stream().map(NodeSwitches::routeAnywhere).toList();
     ObjectReads reads = new ObjectReads();
-    own.forEach(reads::add);
-    return Stream.concat(own.stream(), reads.of(changed.all()))
+    workloadReads.forEach(reads::addTemplate);
+    return Stream.concat(workloadReads.stream(), reads.readsFor(changed.all()))
         .filter(ObjectReads::isPure)
         .distinct()
         .toList();
   }
 
-  private List<Invocation> stateQuestions(Stream<Long> ballastKeys) {
-    if (plan.deep().state() == StateRequest.WHOLE) {
+  private List<Invocation> stateRequests(Stream<Long> ballastKeys) {
+    if (plan.background().state() == StateRequest.WHOLE) {
       return List.of(new Invocation(Client.STATE, null, null));
     }
-    return Stream.concat(changed.all().map(ChangedObjects.Changed::key), ballastKeys)
+    return Stream.concat(changed.all().map(ChangedObjects.ChangedObject::key), ballastKeys)
         .map(key -> new Invocation(Client.STATE, key, null))
         .toList();
   }
 
-  private ReplicaAgreement agreement(List<Invocation> questions) {
+  private ReplicaAgreement agreement(List<Invocation> requests) {
     return new ReplicaAgreement(
-        questions, running(), clients, time, plan.limits().recovery(cluster.takeover()));
+        requests, runningNodes(), clients, time, plan.timeouts().recovery(cluster.takeover()));
   }
 
   /**
-   * A node may rightly stay down, as after damage to its files; else that is reported by itself.
+   * A node may legitimately stay down, such as after damage to its files. Other dead nodes are
+   * reported separately.
    */
-  private List<String> running() {
+  private List<String> runningNodes() {
     return cluster.nodes().stream()
         .filter(node -> cluster.roles().clientNodes().contains(node.name()))
-        .filter(node -> FinalReadRunner.state(node).isEmpty())
+        .filter(node -> FinalReadRunner.unavailableReason(node).isEmpty())
         .map(Node::name)
         .toList();
   }
 
-  List<String> agreeing() {
-    return states.or(() -> settling).map(ReplicaAgreement::agreeing).orElse(List.of());
+  List<String> agreeingNodes() {
+    return stateComparison
+        .or(() -> settling)
+        .map(ReplicaAgreement::agreeingNodes)
+        .orElse(List.of());
   }
 
   /** Nodes that have not settled have no verdict here: the final reads show the contradiction. */
   Optional<Verdict> verdict() {
-    return states.flatMap(ReplicaAgreement::verdict);
+    return stateComparison.flatMap(ReplicaAgreement::verdict);
   }
 
   @Override
   public void close() {
     settling.ifPresent(ReplicaAgreement::close);
-    states.ifPresent(ReplicaAgreement::close);
+    stateComparison.ifPresent(ReplicaAgreement::close);
   }
 }

@@ -11,37 +11,37 @@ import minos.run.NodeSwitches;
 import minos.run.OperationEffect;
 
 /**
- * Makes clients read again, under each new leader, the objects that were changed around the latest
- * faults. That is where stores lose changes, but a node that has lost one may show it only when it
- * leads, seconds later. Used on the run's event loop.
+ * Makes clients reread, under each new leader, the objects that were changed around the latest
+ * faults. Stores lose writes at those moments, but a node may reveal the loss only when it becomes
+ * leader, seconds later. Used on the run's event loop.
  */
 final class Rereads {
   /** How many changes before and after each fault are suspect. */
-  private static final int AROUND = 3;
+  private static final int CHANGES_AROUND_FAULT = 3;
 
   private static final int SUSPECTS_MAX = 40;
-  private static final int OPEN_MAX = 4;
+  private static final int PENDING_READS_MAX = 4;
 
-  /** A change that was refused this quickly has not been near the store's log. */
+  /** A write that was rejected this quickly never reached the store's log. */
   private static final long REFUSAL_NANOS = 50_000_000;
 
-  private final SequencedSet<Object> latest = new LinkedHashSet<>();
+  private final SequencedSet<Object> recentlyChanged = new LinkedHashSet<>();
   private final SequencedSet<Object> suspects = new LinkedHashSet<>();
 
   /** The suspects that nobody has read under this leader, the newest first. */
   private SequencedSet<Object> unread = new LinkedHashSet<>();
 
-  private final Set<Object> open = new HashSet<>();
-  private Optional<String> deposed = Optional.empty();
-  private Optional<Invocation> anyRead = Optional.empty();
-  private long leadsSinceNanos;
+  private final Set<Object> pendingKeys = new HashSet<>();
+  private Optional<String> formerLeader = Optional.empty();
+  private Optional<Invocation> readTemplate = Optional.empty();
+  private long electionNanos;
   private int changesSinceFault;
   private long reads;
 
   /** Called when a fault has begun or ended. */
   void afterFault() {
-    latest.forEach(this::suspect);
-    latest.clear();
+    recentlyChanged.forEach(this::addSuspect);
+    recentlyChanged.clear();
     changesSinceFault = 0;
   }
 
@@ -51,84 +51,90 @@ final class Rereads {
    * @param former the node that led before; empty if that is unknown
    */
   void afterElection(long nanos, Optional<String> former) {
-    deposed = former;
+    formerLeader = former;
     afterFault();
     unread = new LinkedHashSet<>(suspects.reversed());
-    open.clear();
-    leadsSinceNanos = nanos;
+    pendingKeys.clear();
+    electionNanos = nanos;
   }
 
   /**
-   * The operation to start instead of this one. While no node answers, every other read asks for
-   * one of the newest suspects.
+   * Returns the operation to start in place of the given one. While suspects remain unread, every
+   * second read is redirected to one of the newest.
    */
   Invocation replace(Invocation next) {
     if (!isRead(next) || unread.isEmpty() || reads++ % 2 == 0) {
       return next;
     }
-    return of(
+    return withKey(
         next,
         unread.stream()
-            .skip(reads / 2 % Math.min(unread.size(), AROUND))
+            .skip(reads / 2 % Math.min(unread.size(), CHANGES_AROUND_FAULT))
             .findFirst()
             .orElseThrow());
   }
 
   /**
-   * Returns a read to start at once, whatever the rate: the store answers now, and the next fault
-   * may come at any moment.
+   * Records a completion, and may return a read to start at once, regardless of the rate: the store
+   * answers now, and the next fault may come at any moment.
    */
-  Optional<Invocation> ended(Invocation invocation, Op.Type outcome, long beganNanos, long nanos) {
+  Optional<Invocation> followUp(
+      Invocation invocation, Op.Type outcome, long beganNanos, long nanos) {
     Object key = invocation.key();
     if (key == null) {
       return Optional.empty();
     }
     if (!isRead(invocation)) {
-      changed(key, outcome, nanos - beganNanos);
-      return outcome == Op.Type.OK ? readAtDeposed(key) : Optional.empty();
+      recordChange(key, outcome, nanos - beganNanos);
+      return outcome == Op.Type.OK ? readAtFormerLeader(key) : Optional.empty();
     }
-    anyRead = Optional.of(NodeSwitches.anywhere(invocation));
-    open.remove(key);
-    if (outcome != Op.Type.OK || beganNanos < leadsSinceNanos) {
+    readTemplate = Optional.of(NodeSwitches.routeAnywhere(invocation));
+    pendingKeys.remove(key);
+    if (outcome != Op.Type.OK || beganNanos < electionNanos) {
       return Optional.empty();
     }
     unread.remove(key);
     Optional<Object> next =
-        unread.stream().filter(each -> open.size() < OPEN_MAX && !open.contains(each)).findFirst();
-    next.ifPresent(open::add);
-    return next.map(each -> of(invocation, each));
+        unread.stream()
+            .filter(each -> pendingKeys.size() < PENDING_READS_MAX && !pendingKeys.contains(each))
+            .findFirst();
+    next.ifPresent(pendingKeys::add);
+    return next.map(each -> withKey(invocation, each));
   }
 
   /**
-   * A former leader that is paused finds this read when it wakes up, before it hears of its
-   * successor. Reads that it got earlier may rightly return old values.
+   * A paused former leader receives this read when it resumes, before it learns of its successor.
+   * Reads sent to it earlier may legitimately return old values.
    */
-  private Optional<Invocation> readAtDeposed(Object key) {
-    Optional<String> node = deposed;
-    if (changesSinceFault >= AROUND) {
-      deposed = Optional.empty();
+  private Optional<Invocation> readAtFormerLeader(Object key) {
+    Optional<String> node = formerLeader;
+    if (changesSinceFault >= CHANGES_AROUND_FAULT) {
+      formerLeader = Optional.empty();
     }
-    return node.flatMap(former -> anyRead.map(read -> NodeSwitches.at(former, of(read, key))));
+    return node.flatMap(
+        former -> readTemplate.map(read -> NodeSwitches.routeTo(former, withKey(read, key))));
   }
 
-  private void changed(Object key, Op.Type outcome, long tookNanos) {
+  private void recordChange(Object key, Op.Type outcome, long tookNanos) {
     if (outcome == Op.Type.OK) {
-      add(latest, key, AROUND);
+      addBounded(recentlyChanged, key, CHANGES_AROUND_FAULT);
     }
-    if (outcome == Op.Type.OK ? changesSinceFault++ < AROUND : tookNanos > REFUSAL_NANOS) {
-      suspect(key);
+    if (outcome == Op.Type.OK
+        ? changesSinceFault++ < CHANGES_AROUND_FAULT
+        : tookNanos > REFUSAL_NANOS) {
+      addSuspect(key);
     }
   }
 
-  private void suspect(Object key) {
-    add(suspects, key, SUSPECTS_MAX);
+  private void addSuspect(Object key) {
+    addBounded(suspects, key, SUSPECTS_MAX);
     unread.addFirst(key);
     unread.retainAll(suspects);
   }
 
-  private static void add(SequencedSet<Object> keys, Object key, int most) {
+  private static void addBounded(SequencedSet<Object> keys, Object key, int sizeMax) {
     keys.addLast(key);
-    if (keys.size() > most) {
+    if (keys.size() > sizeMax) {
       keys.removeFirst();
     }
   }
@@ -138,7 +144,7 @@ final class Rereads {
         && !OperationEffect.of(invocation.f(), invocation.value()).changes();
   }
 
-  private static Invocation of(Invocation read, Object key) {
+  private static Invocation withKey(Invocation read, Object key) {
     return new Invocation(read.f(), key, read.value(), read.extra());
   }
 }

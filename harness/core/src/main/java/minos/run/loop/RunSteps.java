@@ -12,10 +12,15 @@ import minos.time.Time;
 /** Performs the steps of a run one after the other, and records when its phases change. */
 final class RunSteps {
   /**
-   * @param isDone only looks; it starts and stops nothing
+   * One step of a run.
+   *
+   * @param isDone a pure query: it starts and stops nothing
    */
   record Step(Phase phase, Runnable start, BooleanSupplier isDone) {
-    /** A step after the history has ended. It runs the event loop itself, if it needs that. */
+    /**
+     * Creates a step that follows the end of the history. The step runs the event loop itself, if
+     * necessary.
+     */
     static Step afterHistory(Runnable work) {
       return new Step(Phase.DONE, work, () -> true);
     }
@@ -41,6 +46,8 @@ final class RunSteps {
   private Phase phase = Phase.LOAD;
 
   /**
+   * Starts in the load phase.
+   *
    * @param afterTask runs after each task of the event loop, until the history has ended
    */
   RunSteps(Time time, Runnable afterTask, LongSupplier clock, Runnable onNewPhase) {

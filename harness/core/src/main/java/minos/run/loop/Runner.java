@@ -66,11 +66,11 @@ public final class Runner {
   private Optional<FinalReadRunner> finalReads = Optional.empty();
   private Optional<RunResult> result = Optional.empty();
   private long endNanos;
-  private Optional<String> unsettled = Optional.empty();
+  private Optional<String> settlingFailure = Optional.empty();
   private Optional<String> livenessFailure = Optional.empty();
   private long completedBeforeLastSecond;
   private long completedInLastSecond;
-  private volatile boolean stopAsked;
+  private volatile boolean stopRequested;
 
   /** Creates a run whose cluster ends with this process, so that its faults need no journal. */
   public Runner(
@@ -100,29 +100,32 @@ public final class Runner {
     List<Client> clients = connections.openPrepared(plan, time);
     this.nodes = cluster.roles().clientNodes();
     this.recorder = new HistoryRecorder(time, sink, new FaultObserver(cluster));
-    Optional<RunPlan.Adaptive> adaptive = plan.clients().adaptive();
+    Optional<RunPlan.AdaptiveLoad> adaptive = plan.clients().adaptive();
     Optional<AdaptiveRate> rate = adaptive.map(it -> new AdaptiveRate(it.rateMax(), it.seed()));
-    Optional<Rereads> rereads = adaptive.filter(RunPlan.Adaptive::rereads).map(it -> new Rereads());
+    Optional<Rereads> rereads =
+        adaptive.filter(RunPlan.AdaptiveLoad::rereads).map(it -> new Rereads());
     Optional<ClientRouter> router =
         plan.clients().areRouted()
             ? Optional.of(new ClientRouter(nodes, time::nanos, rate, clients.size()))
             : Optional.empty();
     this.nemesis = new Nemesis(cluster, time, recorder, journal, plan.faults().seed());
     this.processes =
-        new LogicalProcesses(connections, clients, router, time, recorder, plan.limits().op());
+        new LogicalProcesses(connections, clients, router, time, recorder, plan.timeouts().op());
     this.load =
         plan.operations()
             .script()
             .<OperationStarter>map(
                 script -> new ScriptedOperationStarter(script.load(), processes, time, recorder))
-            .orElseGet(() -> generatedLoad().at(rate).with(rereads));
+            .orElseGet(() -> generatedLoad().withRate(rate).withRereads(rereads));
     this.clocks = new ClockOffsetRecorder(cluster, time, nemesis, recorder);
     this.leaders = new LeaderRecorder(cluster, time, recorder);
-    var side =
-        new SideClient.Source(cluster, time, plan.limits().op()).after(BallastProbe.OPERATIONS_MAX);
+    var sideClients =
+        new SideClient.Source(cluster, time, plan.timeouts().op())
+            .skipIndices(BallastProbe.OPERATIONS_MAX);
     this.ballastStarter = new BallastStarter(plan, cluster, time, recorder);
-    this.ballast = ballastStarter.create(side);
-    this.replicas = new ReplicaComparison(plan, cluster, time, recorder.changed(), side);
+    this.ballast = ballastStarter.create(sideClients);
+    this.replicas =
+        new ReplicaComparison(plan, cluster, time, recorder.changedObjects(), sideClients);
     LoadSurges surges = new LoadSurges(load, plan.clients().surge(), time);
     FaultPacer pacer = new FaultPacer(plan, cluster, nemesis, recorder.observer(), leaders);
     this.reactions = new StoreReactions(plan.faults(), cluster, recorder, leaders, router, rereads);
@@ -132,7 +135,7 @@ public final class Runner {
           load.shift(pacer.shiftNanos());
         };
     this.faults =
-        new NemesisProcess(nemesis, pacer, onChange, time, recorder, surges, plan.limits());
+        new NemesisProcess(nemesis, pacer, onChange, time, recorder, surges, plan.timeouts());
     this.steps = new RunSteps(time, this::afterTask, recorder::nanos, this::reportStatus);
     this.loadLength = new LoadLength(plan, cluster.takeover(), faults, recorder);
     reactions.watch(processes.reserve(), ballast.isPresent());
@@ -143,8 +146,8 @@ public final class Runner {
         new GeneratedOperationStarter(plan.operations().load(), processes, time, recorder);
     return plan.clients().areRouted()
         ? generated
-            .keeping(processes.reserve())
-            .replacing(next -> recorder.observer().guard().replace(next, recorder.nanos()))
+            .withReserve(processes.reserve())
+            .withReplacement(next -> recorder.observer().guard().replace(next, recorder.nanos()))
         : generated;
   }
 
@@ -164,31 +167,31 @@ public final class Runner {
    * Performs the run and a final check. Every run of a test takes this path, whether it is stored
    * or not.
    *
-   * @param test the one that the plan was made of
+   * @param test the test from which the plan was made
    */
   public RunObservations run(RunnableTest test, FinalCheck check) {
     ClientPlan clients = test.test().clients();
     var recovery =
         new ClusterRecoveryCheck(cluster, test.workload(), clients.options(test.test().seed()));
-    RunResult whole = perform(listSteps(check, Optional.of(recovery)));
+    RunResult runResult = perform(listSteps(check, Optional.of(recovery)));
     return new RunObservations(
-        whole,
+        runResult,
         endNanos,
         cluster.sighting(),
-        unsettled,
+        settlingFailure,
         livenessFailure,
         clients.settings().availability());
   }
 
-  private RunResult perform(List<Step> all) {
+  private RunResult perform(List<Step> allSteps) {
     try (processes;
         replicas) {
-      steps.perform(all);
+      steps.perform(allSteps);
       return result.orElseThrow();
     } catch (RunAbortedException e) {
       throw e;
     } catch (RuntimeException | Error e) {
-      nemesis.healNow().forEach(left -> e.addSuppressed(new IllegalStateException(left)));
+      nemesis.healNow().forEach(unhealed -> e.addSuppressed(new IllegalStateException(unhealed)));
       throw e;
     } finally {
       ballast.ifPresent(BallastLoad::close);
@@ -215,7 +218,7 @@ public final class Runner {
    * with shorter time limits. May be called by any thread.
    */
   public void stop() {
-    stopAsked = true;
+    stopRequested = true;
   }
 
   private void afterTask() {
@@ -224,26 +227,28 @@ public final class Runner {
   }
 
   private List<Step> listSteps(FinalCheck check, Optional<ClusterRecoveryCheck> recovery) {
-    BooleanSupplier isCutShort = () -> stopAsked || finalReads.orElseThrow().hasMissing();
-    BooleanSupplier isReadBack = () -> ballast.map(BallastLoad::isReadBack).orElse(true);
+    BooleanSupplier isCutShort = () -> stopRequested || finalReads.orElseThrow().hasMissing();
+    BooleanSupplier isReadBack = () -> ballast.map(BallastLoad::isReadBackDone).orElse(true);
     Runnable settle = () -> replicas.startSettling(workloadFinalReads);
     Runnable compare = () -> replicas.startComparing(ballast.stream().flatMap(BallastLoad::keys));
     return List.of(
-        new Step(Phase.LOAD, this::startLoad, () -> stopAsked || isLoadOver()),
+        new Step(Phase.LOAD, this::startLoad, () -> stopRequested || isLoadOver()),
         new Step(Phase.DRAIN, this::stopLoad, this::isDrained),
         new Step(Phase.HEAL, this::heal, () -> !faults.isBusy()),
-        new Step(Phase.HEAL, settle, replicas::isDone).unless(() -> stopAsked),
+        new Step(Phase.HEAL, settle, replicas::isDone).unless(() -> stopRequested),
         new Step(Phase.FINAL_READS, this::beginFinalReads, () -> finalReads.orElseThrow().isDone()),
         new Step(Phase.FINAL_READS, this::readBallastBack, isReadBack).unless(isCutShort),
         new Step(Phase.FINAL_READS, compare, replicas::isDone).unless(isCutShort),
         Step.afterHistory(this::endHistory),
         Step.afterHistory(this::sendFinalRequests).unless(() -> !check.sendsRequests()),
-        Step.afterHistory(() -> unsettled = result.flatMap(recovery.orElseThrow()::unsettled))
+        Step.afterHistory(
+                () -> settlingFailure = result.flatMap(recovery.orElseThrow()::checkSettling))
             .unless(() ->
                 check != FinalCheck.REQUESTS_AND_SETTLING
                     || wasStopped()
                     || cluster.sighting().isPresent()),
-        Step.afterHistory(() -> livenessFailure = result.flatMap(recovery.orElseThrow()::violation))
+        Step.afterHistory(
+                () -> livenessFailure = result.flatMap(recovery.orElseThrow()::checkLiveness))
             .unless(() -> check != FinalCheck.LIVENESS || wasStopped()));
   }
 
@@ -263,7 +268,7 @@ public final class Runner {
 
   private boolean isDrained() {
     return ballast.map(BallastLoad::isIdle).orElse(true)
-        && processes.open() == 0
+        && processes.pendingCount() == 0
         && !faults.isBusy();
   }
 
@@ -275,7 +280,8 @@ public final class Runner {
   private boolean isLoadOver() {
     boolean scripted = plan.operations().script().isPresent() || plan.faults().script().isPresent();
     boolean faultsPending = scripted && !faults.isOver();
-    return loadLength.isReached() || (load.isEmpty() && processes.open() == 0 && !faultsPending);
+    return loadLength.isReached()
+        || (load.isEmpty() && processes.pendingCount() == 0 && !faultsPending);
   }
 
   private void beginFinalReads() {
@@ -287,8 +293,8 @@ public final class Runner {
   }
 
   private void readBallastBack() {
-    Duration patience = plan.limits().recovery(cluster.takeover());
-    ballast.ifPresent(it -> it.startReadBack(finalReads.orElseThrow().answeringNodes(), patience));
+    Duration timeout = plan.timeouts().recovery(cluster.takeover());
+    ballast.ifPresent(it -> it.startReadBack(finalReads.orElseThrow().answeringNodes(), timeout));
   }
 
   /** Closes the clients, so that the later steps find an idle store. */
@@ -305,7 +311,7 @@ public final class Runner {
   }
 
   private void sendFinalRequests() {
-    var requests = new FinalRequestCheck(cluster, time, plan, () -> stopAsked);
+    var requests = new FinalRequestCheck(cluster, time, plan, () -> stopRequested);
     result = result.map(it -> requests.complete(it, unusedLoad));
   }
 
@@ -314,19 +320,19 @@ public final class Runner {
     if (steps.phase() == Phase.DONE) {
       return;
     }
-    if (stopAsked) {
+    if (stopRequested) {
       finalReads.ifPresent(reads -> reads.finishWithin(STOPPED_RECOVERY_NANOS));
     }
-    if (ticks.beginsSecond(recorder.nanos())) {
-      completedInLastSecond = recorder.ended() - completedBeforeLastSecond;
-      completedBeforeLastSecond = recorder.ended();
+    if (ticks.countTick(recorder.nanos())) {
+      completedInLastSecond = recorder.completedOps() - completedBeforeLastSecond;
+      completedBeforeLastSecond = recorder.completedOps();
       reportStatus();
-      leaders.read();
-      clocks.read();
+      leaders.poll();
+      clocks.recordOffsets();
     } else {
-      leaders.readAgain();
+      leaders.pollIfDue();
     }
-    time.after(ticks.awaitNext(recorder.nanos()), this::tick);
+    time.after(ticks.planNext(recorder.nanos()), this::tick);
   }
 
   private void reportStatus() {
@@ -336,27 +342,27 @@ public final class Runner {
             recorder.nanos(),
             recorder.counts(),
             completedInLastSecond,
-            nemesis.inForce(),
+            nemesis.unhealedLabels(),
             leaders.current()));
   }
 
   private RunResult collectResult() {
     FinalReadRunner reads = finalReads.orElseThrow();
-    List<String> asked = nodes.stream().filter(reads.askedNodes()::contains).toList();
-    Coverage.ReadBack readBack = recorder.changed().count(asked);
+    List<String> askedNodes = nodes.stream().filter(reads.askedNodes()::contains).toList();
+    Coverage.ReadBack readBack = recorder.changedObjects().count(askedNodes);
     Coverage coverage =
         Coverage.of(nodes, recorder.successes(), leaders.changes(), readBack, depth());
     List<FaultRecord> records =
         plan.operations().script().isPresent()
             ? nemesis.records()
-            : recorder.observer().judged(nemesis.records());
+            : recorder.observer().withObservations(nemesis.records());
     return new RunResult(
         recorder.operations(coverage),
         plan.faults(),
         records.stream().map(recorder.observer()::withOperationsAfterTakeover).toList(),
         new RunResult.Servers(
             cluster.exits().stream()
-                .map(exit -> exit.since(RealTime.systemNanos() - recorder.nanos()))
+                .map(exit -> exit.relativeTo(RealTime.systemNanos() - recorder.nanos()))
                 .toList(),
             ticks.overload(cluster),
             cluster.takeover().toNanos(),
@@ -366,19 +372,19 @@ public final class Runner {
             reads.result(cluster.nodes()),
             Map.of(),
             reads.limitNanos(),
-            plan.limits().promisesRecovery(),
+            plan.timeouts().promisesRecovery(),
             cluster.isExtinct(),
             leaders.lastChange()),
-        stopAsked);
+        stopRequested);
   }
 
   private Depth depth() {
     return new Depth(
         ballast.map(BallastLoad::summary).orElse(Depth.Ballast.NONE),
-        recorder.observer().events().maintenance(),
+        recorder.observer().events().maintenanceCounts(),
         SystemCalls.Kinds.of(cluster.nodes()),
         reactions.situations(),
-        replicas.agreeing(),
+        replicas.agreeingNodes(),
         Stream.concat(ballast.flatMap(BallastLoad::verdict).stream(), replicas.verdict().stream())
             .toList());
   }

@@ -16,12 +16,12 @@ final class ScriptedOperationStarter implements OperationStarter {
   private final LogicalProcesses processes;
   private final Time time;
   private final HistoryRecorder recorder;
-  private final List<Deque<Op>> due = new ArrayList<>();
+  private final List<Deque<Op>> dueBySlot = new ArrayList<>();
   private final List<Time.Timer> timers = new ArrayList<>();
-  private int left;
+  private int unstartedCount;
 
-  /** The number of operations whose time has come. */
-  private int passed;
+  /** The number of operations that have become due. */
+  private int dueCount;
 
   private long shiftNanos;
 
@@ -31,14 +31,14 @@ final class ScriptedOperationStarter implements OperationStarter {
     this.processes = processes;
     this.time = time;
     this.recorder = recorder;
-    for (int place = 0; place < processes.places(); place++) {
-      due.add(new ArrayDeque<>());
+    for (int slot = 0; slot < processes.slotCount(); slot++) {
+      dueBySlot.add(new ArrayDeque<>());
     }
   }
 
   @Override
   public void start() {
-    left = script.size();
+    unstartedCount = script.size();
     processes.onFree(this::beginDue);
     setTimers();
   }
@@ -54,35 +54,35 @@ final class ScriptedOperationStarter implements OperationStarter {
   private void setTimers() {
     timers.forEach(Time.Timer::cancel);
     timers.clear();
-    for (Op op : script.subList(passed, script.size())) {
+    for (Op op : script.subList(dueCount, script.size())) {
       timers.add(
-          time.after(Math.max(0, op.time() + shiftNanos - recorder.nanos()), () -> isDue(op)));
+          time.after(Math.max(0, op.time() + shiftNanos - recorder.nanos()), () -> onDue(op)));
     }
   }
 
   @Override
   public Generator stop() {
-    left = 0;
+    unstartedCount = 0;
     return Generators.nothing();
   }
 
   @Override
   public boolean isEmpty() {
-    return left == 0;
+    return unstartedCount == 0;
   }
 
-  private void isDue(Op op) {
-    passed++;
-    due.get(op.process()).add(op);
+  private void onDue(Op op) {
+    dueCount++;
+    dueBySlot.get(op.process()).add(op);
     beginDue();
   }
 
   private void beginDue() {
-    for (int place = 0; place < due.size() && left > 0; place++) {
-      if (!due.get(place).isEmpty() && processes.isFree(place)) {
-        left--;
-        Op op = due.get(place).remove();
-        processes.begin(place, OpScript.invocation(op), completion -> {});
+    for (int slot = 0; slot < dueBySlot.size() && unstartedCount > 0; slot++) {
+      if (!dueBySlot.get(slot).isEmpty() && processes.isFree(slot)) {
+        unstartedCount--;
+        Op op = dueBySlot.get(slot).remove();
+        processes.begin(slot, OpScript.invocation(op), completion -> {});
       }
     }
   }

@@ -24,13 +24,16 @@ public record SimulatedRun(List<Op> history, RunResult result) {
   }
 
   /**
-   * @param viewer receives the messages and events of the nodes, on the calling thread
+   * Performs a run and keeps its history.
+   *
+   * @param traceListener receives the messages and events of the nodes, on the calling thread
    */
   public static SimulatedRun of(
-      Test test, Workload workload, SystemUnderTest system, Consumer<Traced> viewer)
+      Test test, Workload workload, SystemUnderTest system, Consumer<Traced> traceListener)
       throws ClusterFailed {
     List<Op> history = new ArrayList<>();
-    RunResult result = perform(new RunnableTest(test, workload, system), history::add, viewer);
+    RunResult result =
+        perform(new RunnableTest(test, workload, system), history::add, traceListener);
     return new SimulatedRun(history, result);
   }
 
@@ -40,11 +43,11 @@ public record SimulatedRun(List<Op> history, RunResult result) {
    * @param sink receives each line of the history; may end the run with a {@link
    *     RunAbortedException}
    */
-  public static RunResult perform(RunnableTest run, Consumer<Op> sink, Consumer<Traced> viewer)
-      throws ClusterFailed {
+  public static RunResult perform(
+      RunnableTest run, Consumer<Op> sink, Consumer<Traced> traceListener) throws ClusterFailed {
     Time time = run.newTime();
     try (Cluster cluster = run.system().start(run.setup(run.test().name(), false, false), time)) {
-      cluster.trace(viewer);
+      cluster.trace(traceListener);
       return new Runner(run.plan(cluster), cluster, time, sink, status -> {}).run();
     }
   }

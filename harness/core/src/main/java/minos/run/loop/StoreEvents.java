@@ -14,11 +14,11 @@ final class StoreEvents {
   private final Map<StoreEvent.Kind, StoreView.Seen> latest = new EnumMap<>(StoreEvent.Kind.class);
   private final List<Consumer<StoreEvent.Kind>> listeners = new ArrayList<>();
 
-  private final Map<StoreEvent.Kind, Long> maintenance = new EnumMap<>(StoreEvent.Kind.class);
+  private final Map<StoreEvent.Kind, Long> maintenanceCounts = new EnumMap<>(StoreEvent.Kind.class);
 
   /** How often each kind of maintenance has happened. */
-  Map<StoreEvent.Kind, Long> maintenance() {
-    return new EnumMap<>(maintenance);
+  Map<StoreEvent.Kind, Long> maintenanceCounts() {
+    return new EnumMap<>(maintenanceCounts);
   }
 
   /** The latest event of a kind that has occurred. */
@@ -37,7 +37,7 @@ final class StoreEvents {
   /** See {@link StoreView.Seen}. */
   void add(StoreEvent event, long nanos, long beganNanos) {
     if (StoreEvent.Kind.MAINTENANCE.contains(event.kind())) {
-      maintenance.merge(event.kind(), 1L, Long::sum);
+      maintenanceCounts.merge(event.kind(), 1L, Long::sum);
     }
     latest.merge(
         event.kind(),
@@ -47,7 +47,10 @@ final class StoreEvents {
     listeners.forEach(listener -> listener.accept(event.kind()));
   }
 
-  /** The latest event of each kind, by a clock that is this much behind that of the run. */
+  /**
+   * Returns the latest event of each kind, timed on a clock that lags the run's clock by the given
+   * amount.
+   */
   Map<StoreEvent.Kind, StoreView.Seen> latest(long behindNanos) {
     Map<StoreEvent.Kind, StoreView.Seen> shifted = new EnumMap<>(latest);
     shifted.replaceAll((kind, seen) ->

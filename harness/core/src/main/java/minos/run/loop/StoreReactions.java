@@ -51,7 +51,7 @@ final class StoreReactions {
 
   /** Gets all faults of the run whenever one has begun or ended. */
   void onFaults(List<FaultRecord> faults) {
-    router.ifPresent(ClientRouter::visitAll);
+    router.ifPresent(ClientRouter::probeAllNodes);
     rereads.ifPresent(Rereads::afterFault);
     if (isReactive) {
       situations.onFaults(faults, recorder.nanos());
@@ -60,9 +60,9 @@ final class StoreReactions {
   }
 
   private void onElection(ClientReserve reserve) {
-    router.ifPresent(it -> leaders.last().ifPresent(it::elected));
+    router.ifPresent(it -> leaders.last().ifPresent(it::onLeaderElected));
     reserve.release();
-    router.ifPresent(ClientRouter::visitAll);
+    router.ifPresent(ClientRouter::probeAllNodes);
     rereads.ifPresent(it -> it.afterElection(recorder.nanos(), leaders.former()));
   }
 

@@ -1,6 +1,6 @@
 /**
- * Generator, clients and nemesis on one event loop, and the history that they produce. Read {@link
- * minos.run.loop.Runner} first, whose phases are the life of a run.
+ * Generator, clients and nemesis on one event loop, and the history that they produce. Start with
+ * {@link minos.run.loop.Runner}, which lists the phases of a run.
  */
 @NullMarked
 package minos.run.loop;

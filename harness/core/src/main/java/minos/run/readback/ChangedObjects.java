@@ -15,19 +15,20 @@ import minos.run.OperationEffect;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The objects that clients have tried to change, and where each was read after the last healing.
- * Failed changes count, too: a store may apply what it has refused. Used on the run's event loop.
+ * The objects that clients have tried to change, and the nodes at which each was read after the
+ * last healing. Failed changes count, too: a store may apply a change that it has rejected. Used on
+ * the run's event loop.
  */
 public final class ChangedObjects {
   public static final String DEQUEUE = "dequeue";
 
-  /** Stands for all nodes: a queue can be emptied only once. */
+  /** A wildcard for all nodes: a queue can be drained only once. */
   private static final String EVERYWHERE = "*";
 
   private final Map<Object, State> objects = new LinkedHashMap<>();
 
-  /** The nodes that have answered a final read without a key, which shows all objects. */
-  private final Set<String> allReadAt = new HashSet<>();
+  /** The nodes that have answered a final read without a key, which returns all objects. */
+  private final Set<String> fullyReadNodes = new HashSet<>();
 
   private boolean isLoadOver;
 
@@ -35,10 +36,10 @@ public final class ChangedObjects {
     private final String kind;
     private long changes;
 
-    /** The changes that were not refused. */
-    private long mayHaveApplied;
+    /** The number of changes that were not rejected. */
+    private long possibleChanges;
 
-    private List<String> readAt = List.of();
+    private List<String> readAtNodes = List.of();
 
     State(String kind) {
       this.kind = kind;
@@ -46,27 +47,30 @@ public final class ChangedObjects {
   }
 
   /** An object, and the {@linkplain #kind kind} of the operations that changed it. */
-  public record Changed(Object key, String kind) {}
+  public record ChangedObject(Object key, String kind) {}
 
-  /** Tells operations apart that need different reads, such as those of lists and of counters. */
+  /**
+   * Distinguishes operations that need different reads, such as operations on lists and on
+   * counters.
+   */
   static String kind(String f, Map<String, Object> extra) {
     return ((f.equals("txn") ? "txn " : "") + extra.getOrDefault("object", "")).intern();
   }
 
-  public void invoked(Op op) {
+  public void onInvocation(Op op) {
     if (!isLoadOver && OperationEffect.of(op.f(), op.value()).changes()) {
       for (Object key : OperationEffect.objects(op, false)) {
         State state = objects.computeIfAbsent(key, any -> new State(kind(op.f(), op.extra())));
         state.changes++;
-        state.mayHaveApplied++;
+        state.possibleChanges++;
       }
     }
   }
 
-  public void failed(Op invocation) {
+  public void onFailure(Op invocation) {
     if (!isLoadOver && OperationEffect.of(invocation.f(), invocation.value()).changes()) {
       OperationEffect.objects(invocation, false)
-          .forEach(key -> Objects.requireNonNull(objects.get(key)).mayHaveApplied--);
+          .forEach(key -> Objects.requireNonNull(objects.get(key)).possibleChanges--);
     }
   }
 
@@ -76,61 +80,65 @@ public final class ChangedObjects {
   }
 
   /**
-   * @param node that has answered; empty if that is unknown
+   * Marks the objects of a successful final read as read.
+   *
+   * @param node the node that answered; empty if unknown
    */
-  public void succeeded(Op invocation, @Nullable Object result, String node) {
+  public void onSuccess(Op invocation, @Nullable Object result, String node) {
     if (!isLoadOver || !OperationEffect.of(invocation.f(), invocation.value()).reads()) {
       return;
     }
     for (Object key : OperationEffect.objects(invocation, true)) {
       State state = objects.get(key);
-      if (key.equals(OperationEffect.ONLY_OBJECT)) {
-        allReadAt.add(node);
+      if (key.equals(OperationEffect.NO_KEY)) {
+        fullyReadNodes.add(node);
       } else if (state != null && invocation.f().equals(DEQUEUE)) {
-        // A queue is read when it is empty, which it must be after as many dequeues as changes.
+        // A queue counts as read once it is empty, which it must be after as many dequeues as
+        // changes.
         if (result == null || --state.changes < 0) {
-          state.readAt = List.of(EVERYWHERE);
+          state.readAtNodes = List.of(EVERYWHERE);
         }
-      } else if (state != null && !state.readAt.contains(node)) {
-        state.readAt = Stream.concat(state.readAt.stream(), Stream.of(node)).toList();
+      } else if (state != null && !state.readAtNodes.contains(node)) {
+        state.readAtNodes = Stream.concat(state.readAtNodes.stream(), Stream.of(node)).toList();
       }
     }
   }
 
-  public Stream<Changed> all() {
+  public Stream<ChangedObject> all() {
     return select(any -> true);
   }
 
-  /** The objects that no final read has shown, the oldest first. */
-  public Stream<Changed> unread() {
+  /** The objects that no final read has covered, the oldest first. */
+  public Stream<ChangedObject> unread() {
     return select(this::isUnread);
   }
 
-  /** The objects that no final read at this node has shown, the oldest first. */
-  public Stream<Changed> unreadAt(String node) {
+  /** The objects that no final read at this node has covered, the oldest first. */
+  public Stream<ChangedObject> unreadAt(String node) {
     return select(state -> isUnreadAt(node, state));
   }
 
   private boolean isUnread(State state) {
-    return allReadAt.isEmpty() && state.readAt.isEmpty();
+    return fullyReadNodes.isEmpty() && state.readAtNodes.isEmpty();
   }
 
   private boolean isUnreadAt(String node, State state) {
-    return !allReadAt.contains(node)
-        && !state.readAt.contains(node)
-        && !state.readAt.contains(EVERYWHERE);
+    return !fullyReadNodes.contains(node)
+        && !state.readAtNodes.contains(node)
+        && !state.readAtNodes.contains(EVERYWHERE);
   }
 
-  private Stream<Changed> select(Predicate<State> wanted) {
+  private Stream<ChangedObject> select(Predicate<State> filter) {
     return objects.entrySet().stream()
-        .filter(object -> wanted.test(object.getValue()))
-        .map(object -> new Changed(object.getKey(), object.getValue().kind));
+        .filter(object -> filter.test(object.getValue()))
+        .map(object -> new ChangedObject(object.getKey(), object.getValue().kind));
   }
 
   /**
-   * Leaves out objects whose changes were all refused, which would overstate what was tested.
+   * Counts the objects that were changed and read back. Omits objects whose changes were all
+   * rejected, since they would overstate the coverage.
    *
-   * @param nodes those at which objects were to be read
+   * @param nodes the nodes at which objects were to be read
    */
   public Coverage.ReadBack count(Collection<String> nodes) {
     Map<String, Long> byNode = new LinkedHashMap<>();
@@ -138,9 +146,9 @@ public final class ChangedObjects {
     return new Coverage.ReadBack(count(state -> true), count(state -> !isUnread(state)), byNode);
   }
 
-  private long count(Predicate<State> wanted) {
+  private long count(Predicate<State> filter) {
     return objects.values().stream()
-        .filter(state -> state.mayHaveApplied > 0 && wanted.test(state))
+        .filter(state -> state.possibleChanges > 0 && filter.test(state))
         .count();
   }
 }

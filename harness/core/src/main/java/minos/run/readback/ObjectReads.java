@@ -12,23 +12,26 @@ import minos.run.NodeSwitches;
 import minos.run.OperationEffect;
 
 /**
- * Makes reads of any object after the pattern of a workload's own final reads, which cover only its
- * first objects. So no workload has to remember what it has changed.
+ * Builds a read for any object, using the workload's final reads as templates; those reads cover
+ * only the workload's first objects. So no workload has to remember what it has changed.
  */
 public final class ObjectReads {
-  /** By the kind of object; empty if its reads differ, so that Minos cannot tell which one fits. */
-  private final Map<String, Optional<Invocation>> patterns = new HashMap<>();
+  /**
+   * The template for each kind of object; empty if the reads of that kind differ, so that Minos
+   * cannot choose one.
+   */
+  private final Map<String, Optional<Invocation>> templates = new HashMap<>();
 
   /** Remembers a final read of the workload. */
-  public void add(Invocation read) {
-    boolean isOfOne =
+  public void addTemplate(Invocation read) {
+    boolean isSingleKeyRead =
         read.key() instanceof Long
             && read.value() == null
             && (isPure(read) || read.f().equals(ChangedObjects.DEQUEUE));
-    if (isOfOne || (read.f().equals("txn") && isPure(read))) {
-      patterns.merge(
+    if (isSingleKeyRead || (read.f().equals("txn") && isPure(read))) {
+      templates.merge(
           ChangedObjects.kind(read.f(), read.extra()),
-          Optional.of(NodeSwitches.anywhere(read)),
+          Optional.of(NodeSwitches.routeAnywhere(read)),
           (first, next) -> first.filter(it -> it.f().equals(read.f())));
     }
   }
@@ -38,32 +41,32 @@ public final class ObjectReads {
     return !OperationEffect.of(read.f(), read.value()).changes();
   }
 
-  /** The reads of these objects; leaves out those for which the workload has none. */
-  public Stream<Invocation> of(Stream<ChangedObjects.Changed> objects) {
+  /** Returns reads of the given objects; skips objects for which the workload has no template. */
+  public Stream<Invocation> readsFor(Stream<ChangedObjects.ChangedObject> objects) {
     return objects
         .flatMap(object ->
-            patterns.getOrDefault(object.kind(), Optional.empty()).stream()
-                .flatMap(pattern ->
+            templates.getOrDefault(object.kind(), Optional.empty()).stream()
+                .flatMap(template ->
                     object.key() instanceof Long key
-                        ? Stream.of(like(pattern, key))
+                        ? Stream.of(fromTemplate(template, key))
                         : Stream.empty()))
         .distinct();
   }
 
   /**
-   * A transaction reads a block of keys that is as long as that of the pattern, since some checkers
-   * expect fixed groups: for the pattern 0, 1, 2 and the key 7 these are 6, 7, 8.
+   * A transaction reads an aligned block with as many keys as the template, since some checkers
+   * expect fixed groups: for template keys 0, 1, 2 and key 7, it reads 6, 7, 8.
    */
-  private static Invocation like(Invocation pattern, long key) {
-    if (!(pattern.value() instanceof List<?> steps)) {
-      return new Invocation(pattern.f(), key, null, pattern.extra());
+  private static Invocation fromTemplate(Invocation template, long key) {
+    if (!(template.value() instanceof List<?> steps)) {
+      return new Invocation(template.f(), key, null, template.extra());
     }
     int size = Math.max(1, steps.size());
     long first = key - Math.floorMod(key, size);
     return new Invocation(
-        pattern.f(),
+        template.f(),
         null,
         LongStream.range(first, first + size).mapToObj(it -> Arrays.asList("r", it, null)).toList(),
-        pattern.extra());
+        template.extra());
   }
 }

@@ -13,9 +13,9 @@ import minos.run.GeneratorQueue;
 import minos.time.Time;
 
 /**
- * Reads objects back after the healing, in rounds, and repeats reads until a check accepts their
- * answers or gives up. Its clients decide whether the reads are part of the history. Used on the
- * run's event loop.
+ * Reads objects back after healing, in rounds, and retries reads until a check accepts their
+ * answers or gives up. Whether the reads are part of the history depends on the client pool. Used
+ * on the run's event loop.
  */
 public final class ReadBackLoop {
   /** What to do after an answer. */
@@ -28,21 +28,25 @@ public final class ReadBackLoop {
   }
 
   /**
-   * @param isRetry whether to pause before it
+   * A batch of reads.
+   *
+   * @param isRetry whether to pause before the round
    */
   public record Round(Generator reads, boolean isRetry) {}
 
   /** Chooses the reads, and examines their answers. */
   public interface Check {
-    Decision ended(Invocation read, Completion answer);
+    Decision onAnswer(Invocation read, Completion answer);
 
-    /** Called when all earlier reads have ended; empty ends the loop. */
+    /**
+     * Returns the next round, or empty to end the loop. Called when all earlier reads have ended.
+     */
     default Optional<Round> nextRound() {
       return Optional.empty();
     }
 
     /** Called right before a read is sent; may add fields to it. */
-    default Invocation begin(Invocation read) {
+    default Invocation beforeSend(Invocation read) {
       return read;
     }
 
@@ -59,7 +63,9 @@ public final class ReadBackLoop {
   private boolean isDone;
 
   /**
-   * @param clock the one that the generators go by
+   * Creates a loop without starting it.
+   *
+   * @param clock the clock that the generators use
    */
   public ReadBackLoop(
       Check check, ClientPool clients, Time time, LongSupplier clock, long retryNanos) {
@@ -81,7 +87,7 @@ public final class ReadBackLoop {
 
   /** Starts the next round if all earlier reads have ended. */
   public void advance() {
-    while (!isDone && queue.isEmpty() && clients.open() == 0) {
+    while (!isDone && queue.isEmpty() && clients.pendingCount() == 0) {
       check.nextRound().ifPresentOrElse(this::add, () -> isDone = true);
     }
   }
@@ -92,7 +98,7 @@ public final class ReadBackLoop {
   }
 
   private void send(Invocation generated) {
-    Invocation read = check.begin(generated);
+    Invocation read = check.beforeSend(generated);
     clients.begin(
         read,
         answer -> {
@@ -102,7 +108,7 @@ public final class ReadBackLoop {
   }
 
   private void decide(Invocation read, Completion answer) {
-    switch (check.ended(read, answer)) {
+    switch (check.onAnswer(read, answer)) {
       case CONTINUE -> {}
       case RETRY -> add(new Round(Generators.once(check.nextAttempt(read)), true));
       case GIVE_UP -> queue.clear();
@@ -111,9 +117,9 @@ public final class ReadBackLoop {
 
   /** Drops the reads of this round that have not begun, and returns them. */
   public List<Generator> giveUp() {
-    List<Generator> left = queue.left();
+    List<Generator> remaining = queue.remaining();
     queue.clear();
-    return left;
+    return remaining;
   }
 
   public boolean isDone() {

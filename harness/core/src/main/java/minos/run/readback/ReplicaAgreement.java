@@ -26,104 +26,106 @@ import minos.time.Time;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Asks all nodes the same questions after the healing, each until their answers are equal. Used on
- * the run's event loop.
+ * Sends the same reads to all nodes after healing, and repeats each read until the answers are
+ * equal. Used on the run's event loop.
  */
 public final class ReplicaAgreement implements ReadBackLoop.Check, AutoCloseable {
 
   /**
-   * Nodes whose answers keep changing get this many times the patience; they may be catching up.
+   * Nodes whose answers keep changing get this multiple of the timeout; they may be catching up.
    */
-  private static final int PATIENCES_MAX = 3;
+  private static final int CATCH_UP_FACTOR = 3;
 
-  private final Deque<Invocation> questions;
+  private final Deque<Invocation> pendingReads;
   private final List<String> nodes;
   private final SideReaders readers;
-  private final Map<String, Completion> arrived = new TreeMap<>();
+  private final Map<String, Completion> roundAnswers = new TreeMap<>();
   private final Time time;
-  private final long patienceNanos;
+  private final long timeoutNanos;
   private final long endNanos;
-  private long countsFromNanos;
-  private boolean dropsSilent;
+  private long settlingEndNanos;
+  private boolean dropsFailingNodes;
   private Map<String, Completion> answers = Map.of();
-  private long changedNanos;
+  private long lastChangeNanos;
   private boolean hasSeenValue;
   private @Nullable Object lastKey;
 
-  /** Begins at once. */
+  /** Starts the comparison at once. */
   public ReplicaAgreement(
-      List<Invocation> questions,
+      List<Invocation> pendingReads,
       List<String> nodes,
       SideClient.Source source,
       Time time,
-      Duration patience) {
+      Duration timeout) {
 
     this.time = time;
-    this.patienceNanos = patience.toNanos();
-    this.changedNanos = time.nanos();
-    this.endNanos = changedNanos + PATIENCES_MAX * patienceNanos;
-    this.questions = new ArrayDeque<>(questions);
+    this.timeoutNanos = timeout.toNanos();
+    this.lastChangeNanos = time.nanos();
+    this.endNanos = lastChangeNanos + CATCH_UP_FACTOR * timeoutNanos;
+    this.pendingReads = new ArrayDeque<>(pendingReads);
     this.nodes = new ArrayList<>(nodes);
     this.readers = new SideReaders(nodes.size(), source, time, this);
     readers.start(List.of());
   }
 
   /**
-   * Counts no agreement before this time: nodes that have all restarted agree on an empty state
-   * until they have replayed their logs. After it, goes on without nodes that fail, such as
-   * followers that refuse all reads.
+   * Ignores agreement until the given time has passed: nodes that have all restarted agree on an
+   * empty state until they have replayed their logs. Afterwards, drops nodes whose reads fail, such
+   * as followers that refuse all reads.
    */
   public ReplicaAgreement settlingFor(Duration wait) {
-    countsFromNanos = time.nanos() + wait.toNanos();
-    dropsSilent = true;
+    settlingEndNanos = time.nanos() + wait.toNanos();
+    dropsFailingNodes = true;
     return this;
   }
 
   @Override
-  public Decision ended(Invocation read, Completion answer) {
-    arrived.put(SideReaders.node(read), answer);
+  public Decision onAnswer(Invocation read, Completion answer) {
+    roundAnswers.put(SideReaders.node(read), answer);
     return Decision.CONTINUE;
   }
 
-  /** A round asks all nodes one question. */
+  /** Each round sends the same read to all nodes. */
   @Override
   public Optional<Round> nextRound() {
-    Decision decision = arrived.isEmpty() ? Decision.CONTINUE : compare(new TreeMap<>(arrived));
-    arrived.clear();
-    if (decision == Decision.GIVE_UP || questions.isEmpty() || nodes.isEmpty()) {
+    Decision decision =
+        roundAnswers.isEmpty() ? Decision.CONTINUE : compare(new TreeMap<>(roundAnswers));
+    roundAnswers.clear();
+    if (decision == Decision.GIVE_UP || pendingReads.isEmpty() || nodes.isEmpty()) {
       return Optional.empty();
     }
     List<Invocation> reads =
-        nodes.stream().map(node -> NodeSwitches.at(node, questions.getFirst())).toList();
+        nodes.stream().map(node -> NodeSwitches.routeTo(node, pendingReads.getFirst())).toList();
     return Optional.of(new Round(Generators.each(reads), decision == Decision.RETRY));
   }
 
   private Decision compare(Map<String, Completion> round) {
-    lastKey = questions.getFirst().key();
+    lastKey = pendingReads.getFirst().key();
     hasSeenValue |= round.values().stream().anyMatch(answer -> answer.value() != null);
-    boolean counts = time.nanos() >= countsFromNanos;
-    if (counts && dropsSilent && !states(round).isEmpty()) {
-      nodes.removeAll(silent(round));
+    boolean isPastSettling = time.nanos() >= settlingEndNanos;
+    if (isPastSettling && dropsFailingNodes && !nodesByAnswer(round).isEmpty()) {
+      nodes.removeAll(failingNodes(round));
       round.keySet().retainAll(nodes);
     }
-    boolean agree = counts && silent(round).isEmpty() && states(round).size() == 1;
-    if (agree || !states(round).equals(states(answers))) {
-      changedNanos = time.nanos();
+    boolean agree =
+        isPastSettling && failingNodes(round).isEmpty() && nodesByAnswer(round).size() == 1;
+    if (agree || !nodesByAnswer(round).equals(nodesByAnswer(answers))) {
+      lastChangeNanos = time.nanos();
     }
     answers = round;
     if (agree) {
-      questions.removeFirst();
+      pendingReads.removeFirst();
       return Decision.CONTINUE;
     }
     return hasStalled() || time.nanos() >= endNanos ? Decision.GIVE_UP : Decision.RETRY;
   }
 
   private boolean hasStalled() {
-    return time.nanos() - changedNanos >= patienceNanos;
+    return time.nanos() - lastChangeNanos >= timeoutNanos;
   }
 
-  /** The nodes by their answer. */
-  private static Map<String, List<String>> states(Map<String, Completion> round) {
+  /** Groups the nodes by their answer. */
+  private static Map<String, List<String>> nodesByAnswer(Map<String, Completion> round) {
     return round.entrySet().stream()
         .filter(answer -> answer.getValue().type() == Op.Type.OK)
         .collect(
@@ -133,7 +135,7 @@ public final class ReplicaAgreement implements ReadBackLoop.Check, AutoCloseable
                 Collectors.mapping(Map.Entry::getKey, Collectors.toList())));
   }
 
-  private static List<String> silent(Map<String, Completion> round) {
+  private static List<String> failingNodes(Map<String, Completion> round) {
     return round.keySet().stream()
         .filter(node -> Objects.requireNonNull(round.get(node)).type() != Op.Type.OK)
         .toList();
@@ -147,27 +149,29 @@ public final class ReplicaAgreement implements ReadBackLoop.Check, AutoCloseable
     return Set.copyOf(nodes);
   }
 
-  /** The nodes, if they have agreed on everything; else none. */
-  public List<String> agreeing() {
-    return questions.isEmpty() ? List.copyOf(nodes) : List.of();
+  /** Returns the nodes if they agreed on every read; otherwise an empty list. */
+  public List<String> agreeingNodes() {
+    return pendingReads.isEmpty() ? List.copyOf(nodes) : List.of();
   }
 
-  /** Empty if the nodes have agreed, or if the run did not wait for that. */
+  /**
+   * Returns the verdict; empty if the nodes agreed, or if the run did not wait for the comparison.
+   */
   public Optional<Verdict> verdict() {
-    if (questions.isEmpty() && !answers.isEmpty() && !hasSeenValue) {
+    if (pendingReads.isEmpty() && !answers.isEmpty() && !hasSeenValue) {
       return Optional.of(
           Verdict.unknown(
               Depth.REPLICAS,
               "The request 'state' found nothing at any node, so no replicas were compared; correct"
                   + " it."));
     }
-    if (!isDone() || questions.isEmpty() || answers.isEmpty()) {
+    if (!isDone() || pendingReads.isEmpty() || answers.isEmpty()) {
       return Optional.empty();
     }
     String state = lastKey == null ? "state" : "state of key " + lastKey;
-    long seconds = patienceNanos / 1_000_000_000;
-    if (states(answers).size() < 2) {
-      String node = silent(answers).getFirst();
+    long seconds = timeoutNanos / 1_000_000_000;
+    if (nodesByAnswer(answers).size() < 2) {
+      String node = failingNodes(answers).getFirst();
       return Optional.of(
           Verdict.unknown(
               Depth.REPLICAS,
@@ -178,8 +182,8 @@ public final class ReplicaAgreement implements ReadBackLoop.Check, AutoCloseable
                       seconds,
                       SideClient.error(Objects.requireNonNull(answers.get(node))))));
     }
-    String shown =
-        states(answers).entrySet().stream()
+    String differences =
+        nodesByAnswer(answers).entrySet().stream()
             .map(same -> "%.80s at %s".formatted(same.getKey(), String.join(", ", same.getValue())))
             .collect(Collectors.joining("; "));
     return Optional.of(
@@ -187,11 +191,11 @@ public final class ReplicaAgreement implements ReadBackLoop.Check, AutoCloseable
             ? Verdict.invalid(
                 Depth.REPLICAS,
                 "The replicas do not agree: after the healing, their %s stayed different for %d s: %s."
-                    .formatted(state, seconds, shown))
+                    .formatted(state, seconds, differences))
             : Verdict.unknown(
                 Depth.REPLICAS,
                 "The %s of the replicas kept changing after the healing, and was never the same: %s. Let 'state' ask for something that stands still without clients."
-                    .formatted(state, shown)));
+                    .formatted(state, differences)));
   }
 
   @Override

@@ -24,7 +24,7 @@ public final class SideReaders implements ClientPool, AutoCloseable {
   private final Time time;
   private final ReadBackLoop loop;
   private Runnable onFree = () -> {};
-  private int open;
+  private int pendingCount;
   private boolean closed;
 
   public SideReaders(int count, SideClient.Source source, Time time, ReadBackLoop.Check check) {
@@ -48,35 +48,35 @@ public final class SideReaders implements ClientPool, AutoCloseable {
 
   @Override
   public @Nullable Integer nextFree() {
-    int number = busy.nextClearBit(0);
-    return closed || number == clients.size() ? null : number;
+    int clientIndex = busy.nextClearBit(0);
+    return closed || clientIndex == clients.size() ? null : clientIndex;
   }
 
   @Override
-  public void begin(Invocation read, Consumer<Completion> ended) {
-    int number = busy.nextClearBit(0);
-    busy.set(number);
-    open++;
+  public void begin(Invocation read, Consumer<Completion> onCompletion) {
+    int clientIndex = busy.nextClearBit(0);
+    busy.set(clientIndex);
+    pendingCount++;
     clients
-        .get(number)
+        .get(clientIndex)
         .send(
             read,
             node(read),
             answer -> {
-              open--;
-              ended.accept(answer);
+              pendingCount--;
+              onCompletion.accept(answer);
               if (answer.type() == Op.Type.OK) {
-                release(number);
+                release(clientIndex);
               } else {
-                // Without a rest, a node that refuses at once would get thousands of reads.
-                time.after(RETRY_NANOS, () -> release(number));
+                // Without a pause, a node that refuses at once would get thousands of reads.
+                time.after(RETRY_NANOS, () -> release(clientIndex));
                 loop.advance();
               }
             });
   }
 
-  private void release(int number) {
-    busy.clear(number);
+  private void release(int clientIndex) {
+    busy.clear(clientIndex);
     onFree.run();
     loop.advance();
   }
@@ -87,8 +87,8 @@ public final class SideReaders implements ClientPool, AutoCloseable {
   }
 
   @Override
-  public int open() {
-    return open;
+  public int pendingCount() {
+    return pendingCount;
   }
 
   @Override

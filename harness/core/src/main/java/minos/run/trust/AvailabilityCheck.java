@@ -14,6 +14,8 @@ public final class AvailabilityCheck {
   private AvailabilityCheck() {}
 
   /**
+   * Compares the share of successful operations with the minimum.
+   *
    * @param required the share of operations that must succeed
    */
   public static Verdict of(Counts operations, double required) {

@@ -19,15 +19,15 @@ import minos.run.RunResult;
 public record ClientRecoveryCheck(
     RunResult result, RunResult.Recovery recovery, RunResult.Reads reads) {
 
-  /** The state of a server that has ended, among {@link RunResult.Reads#answers}. */
+  /** The value in {@link RunResult.Reads#answers} for a server that has exited. */
   public static final String NOT_RUNNING = "not running";
 
-  private static final int NAMED_MAX = 5;
+  private static final int LISTED_READS_MAX = 5;
 
   /**
-   * Adds nothing if clients were served again. Otherwise the store {@linkplain
-   * StoreFailure#DID_NOT_RECOVER did not recover}, which is invalid if the user promised that it
-   * would; but if something else may explain it, the result is just unknown.
+   * Returns the outcome unchanged if clients were served again. Otherwise the store {@linkplain
+   * StoreFailure#DID_NOT_RECOVER did not recover}, which is invalid if the user promised recovery;
+   * if something else may explain the failure, the result is only unknown.
    */
   static Outcome extend(Outcome outcome, RunResult result) {
     return new ClientRecoveryCheck(result, result.recovery(), result.recovery().reads())
@@ -39,29 +39,29 @@ public record ClientRecoveryCheck(
     if (reasons.isEmpty()) {
       return outcome;
     }
-    boolean isBroken = recovery.promised() && result.servers().overload().isEmpty();
-    // If all have crashed, reports say that a server failed, which is the cause.
-    if (!isFaultOfStore() || (!isBroken && haveAllCrashed())) {
+    boolean isPromiseViolated = recovery.promised() && result.servers().overload().isEmpty();
+    // If all servers have crashed, reports name the crash, which is the root cause.
+    if (!isStoreToBlame() || (!isPromiseViolated && haveAllCrashed())) {
       return outcome.withDoubts(
           Doubt.of(
               RunCheck.RECOVERY,
               haveAllCrashed() ? Doubt.Rank.CONSEQUENCE : Doubt.Rank.INDEPENDENT,
               reasons));
     }
-    return outcome.withFindings(List.of(Finding.of(RunCheck.RECOVERY, isBroken, reasons)));
+    return outcome.withFindings(List.of(Finding.of(RunCheck.RECOVERY, isPromiseViolated, reasons)));
   }
 
   /**
-   * Whether nothing else explains that clients failed: clients can talk to the store, every fault
-   * was healed, and there was enough time, unless no server was left.
+   * Whether only the store can explain the failed requests: clients could reach it earlier, every
+   * fault was healed, and there was enough time or no server was left.
    */
-  private boolean isFaultOfStore() {
+  private boolean isStoreToBlame() {
     boolean wasServing = result.total().ok() > reads.succeeded();
-    boolean isWhole =
+    boolean areFaultsHealed =
         result.faults().stream().allMatch(fault -> fault.healed() || fault.hitNobody());
     return wasServing
-        && isWhole
-        && (!result.stopped() || recovery.extinct())
+        && areFaultsHealed
+        && (!result.stopped() || recovery.allNodesExited())
         && !(reads.missing().isEmpty() && recovery.unanswered().isEmpty());
   }
 
@@ -86,8 +86,8 @@ public record ClientRecoveryCheck(
       reasons.add(
           "Final reads did not succeed within %s: %s%s."
               .formatted(
-                  after(),
-                  listed(reads.missing()),
+                  describeTimeLimit(),
+                  describeReads(reads.missing()),
                   reads.lastError().map(why -> "; last error: " + why).orElse("")));
       reasons.add("Last answers of the servers: " + answers() + ".");
     }
@@ -96,12 +96,12 @@ public record ClientRecoveryCheck(
         .forEach((f, error) ->
             reasons.add(
                 "No server answered %s within %s, although reads succeeded; last error: %s."
-                    .formatted(f, after(), error)));
-    recovery.lastLeaderChange().map(ClientRecoveryCheck::described).ifPresent(reasons::add);
+                    .formatted(f, describeTimeLimit(), error)));
+    recovery.lastLeaderChange().map(ClientRecoveryCheck::describe).ifPresent(reasons::add);
     return reasons;
   }
 
-  private String after() {
+  private String describeTimeLimit() {
     boolean hadFaults = result.faults().stream().anyMatch(fault -> !fault.hitNobody());
     return seconds(recovery.limitNanos())
         + (hadFaults ? " after the faults were healed" : " after the load ended");
@@ -113,7 +113,7 @@ public record ClientRecoveryCheck(
         .collect(joining("; "));
   }
 
-  private static String described(RunResult.LeaderChange change) {
+  private static String describe(RunResult.LeaderChange change) {
     return "The last known leader change was at %s: %s."
         .formatted(
             seconds(change.nanos()),
@@ -122,13 +122,18 @@ public record ClientRecoveryCheck(
                 : String.join(" and ", change.leaders()) + " began to lead");
   }
 
-  static String listed(List<Invocation> reads) {
-    String some =
-        reads.stream().limit(NAMED_MAX).map(ClientRecoveryCheck::described).collect(joining(", "));
-    return reads.size() <= NAMED_MAX ? some : some + " and " + (reads.size() - NAMED_MAX) + " more";
+  static String describeReads(List<Invocation> reads) {
+    String firstReads =
+        reads.stream()
+            .limit(LISTED_READS_MAX)
+            .map(ClientRecoveryCheck::describe)
+            .collect(joining(", "));
+    return reads.size() <= LISTED_READS_MAX
+        ? firstReads
+        : firstReads + " and " + (reads.size() - LISTED_READS_MAX) + " more";
   }
 
-  private static String described(Invocation read) {
+  private static String describe(Invocation read) {
     return read.key() == null ? read.f() : read.f() + " of " + read.key();
   }
 }

@@ -27,82 +27,87 @@ public record ClusterRecoveryCheck(Cluster cluster, Workload workload, Workload.
 
   /**
    * The time limit for a response; enough for several messages, and for a request to a node that
-   * has left. Shorter than the clients' timeout of a second, which must not count as a response.
+   * has left. Shorter than the clients' timeout of one second, so that a timeout does not count as
+   * a response.
    */
-  private static final Duration PROMPT = Duration.ofMillis(900);
+  private static final Duration RESPONSE_TIMEOUT = Duration.ofMillis(900);
 
   private static final int ATTEMPTS = 10;
 
   /**
-   * The first of the process numbers that no client or administrator of the test has. Each attempt
-   * has its own, since a process whose operation got no response sends no other.
+   * The first process number that no client or administrator of the test uses. Each attempt uses a
+   * new number, since a process that got no response sends no further operation.
    */
-  private static final int NEWCOMER = 2_000_000;
+  private static final int UNUSED_PROCESS = 2_000_000;
 
   /**
-   * @param result of the run that has just ended
-   * @return what is wrong; empty if nothing is
+   * Checks recovery with all nodes, then kills a minority and checks again.
+   *
+   * @param result the result of the run that has just ended
+   * @return the violation; empty if there is none
    */
-  public Optional<String> violation(RunResult result) {
+  public Optional<String> checkLiveness(RunResult result) {
     if (!result.recovery().reads().missing().isEmpty()) {
       return Optional.of(
           "no response after healing: "
-              + ClientRecoveryCheck.listed(result.recovery().reads().missing()));
+              + ClientRecoveryCheck.describeReads(result.recovery().reads().missing()));
     }
-    Optional<String> wrong = unrest().or(this::unansweredOperation);
-    if (wrong.isPresent()) {
-      return wrong;
+    Optional<String> failure = awaitSettling().or(this::unansweredOperation);
+    if (failure.isPresent()) {
+      return failure;
     }
     try {
       killMinority();
     } catch (FaultNotInjected e) {
       return Optional.of("after healing: " + e.getMessage());
     }
-    return unrest().map(why -> "with a minority down: " + why);
+    return awaitSettling().map(why -> "with a minority down: " + why);
   }
 
   /**
-   * Checks only that the nodes settle; a node that stays behind is invisible to clients.
+   * Checks only that the nodes settle; clients cannot see that a node lags.
    *
-   * @return a sentence; empty if they do, or if a crash or a fault that is left may prevent it
+   * @return the failure as a sentence; empty if the nodes settle, or if a crash or an unhealed
+   *     fault may prevent settling
    */
-  public Optional<String> unsettled(RunResult result) {
+  public Optional<String> checkSettling(RunResult result) {
     boolean shouldSettle =
         result.servers().deaths().isEmpty()
             && result.faults().stream().allMatch(fault -> fault.healed() || fault.hitNobody());
-    return (shouldSettle ? unrest() : Optional.<String>empty())
+    return (shouldSettle ? awaitSettling() : Optional.<String>empty())
         .map(why ->
             "The nodes have not settled %d s after the final reads: %s."
                 .formatted(SETTLE_LIMIT.toSeconds(), why));
   }
 
-  private Optional<String> unrest() {
+  private Optional<String> awaitSettling() {
     return cluster.await(SETTLE_LIMIT, () -> cluster.unrest().isEmpty())
         ? Optional.empty()
         : cluster.unrest();
   }
 
-  /** Checks that other operations than the final reads get a response, too. */
+  /** Checks that operations other than the final reads also get a response. */
   private Optional<String> unansweredOperation() {
     Set<String> reads = new HashSet<>();
-    Generator last = workload.finalGenerator(options);
-    while (last.next(new Generator.Context(0, NEWCOMER)) instanceof Next.Invoke(var read, var rest)
+    Generator finalReads = workload.finalGenerator(options);
+    while (finalReads.next(new Generator.Context(0, UNUSED_PROCESS))
+            instanceof Next.Invoke(var read, var rest)
         && reads.add(read.f())) {
-      last = rest;
+      finalReads = rest;
     }
     Generator work = workload.generator(options);
     long nanos = 0;
-    Optional<String> refused = Optional.empty();
+    Optional<String> failure = Optional.empty();
     for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
-      int process = NEWCOMER + attempt;
+      int process = UNUSED_PROCESS + attempt;
       switch (work.next(new Generator.Context(nanos, process))) {
-        case Next.Invoke(Invocation wanted, Generator rest) -> {
+        case Next.Invoke(Invocation invocation, Generator rest) -> {
           work = rest;
-          if (!reads.contains(wanted.f())) {
-            if (requestAnswer(wanted, process)) {
+          if (!reads.contains(invocation.f())) {
+            if (requestAnswer(invocation, process)) {
               return Optional.empty();
             }
-            refused = Optional.of("no response to " + wanted.f() + " after healing");
+            failure = Optional.of("no response to " + invocation.f() + " after healing");
           }
         }
         case Next.Wait(long until, Generator rest) -> {
@@ -112,21 +117,21 @@ public record ClusterRecoveryCheck(Cluster cluster, Workload workload, Workload.
         case Next.Done() -> attempt = ATTEMPTS;
       }
     }
-    return refused;
+    return failure;
   }
 
-  private boolean requestAnswer(Invocation wanted, int process) {
+  private boolean requestAnswer(Invocation invocation, int process) {
     boolean[] answered = {false};
     try (Client client = cluster.open(process)) {
-      client.invoke(wanted.op(0, 0, process), done -> answered[0] = true);
-      return cluster.await(PROMPT, () -> answered[0]);
+      client.invoke(invocation.op(0, 0, process), done -> answered[0] = true);
+      return cluster.await(RESPONSE_TIMEOUT, () -> answered[0]);
     }
   }
 
   /**
    * Kills a minority of the voters. Members that were removed and not added again do not count: a
-   * request to remove a node may arrive after the one that added it, and then the others must form
-   * a majority alone.
+   * request to remove a node may arrive after the request that added it, and then the other nodes
+   * must form a majority alone.
    */
   private void killMinority() throws FaultNotInjected {
     List<Node> voters = voters();
@@ -145,12 +150,12 @@ public record ClusterRecoveryCheck(Cluster cluster, Workload workload, Workload.
     if (cluster.members().isEmpty()) {
       return cluster.nodes();
     }
-    Set<String> names = names(cluster.members().get());
+    Set<String> names = fetchVoterNames(cluster.members().get());
     return cluster.nodes().stream().filter(node -> names.contains(node.name())).toList();
   }
 
   /** Retries, because the network may lose requests even without faults. */
-  private static Set<String> names(Members members) throws FaultNotInjected {
+  private static Set<String> fetchVoterNames(Members members) throws FaultNotInjected {
     for (int attempt = 1; attempt < ATTEMPTS; attempt++) {
       try {
         return members.voters();

@@ -14,11 +14,11 @@ import minos.outcome.Finding;
 import minos.outcome.RunCheck;
 import minos.outcome.stack.ErrorReport;
 
-/** Makes a finding of each exit of a server, and says what came before it. */
+/** Turns each server exit into a finding, and describes the fault that preceded it. */
 record CrashFindings(List<FaultRecord> faults) {
   private static final long SIMULTANEOUS_NANOS = 1_000_000_000;
 
-  /** Has a crash that repeats once for each node. */
+  /** Returns the findings; a repeated crash is reported once per node. */
   List<Finding> of(List<ServerExit> exits) {
     Map<List<Object>, Finding> distinct = new LinkedHashMap<>();
     for (ServerExit exit :
@@ -49,26 +49,27 @@ record CrashFindings(List<FaultRecord> faults) {
   }
 
   private Finding of(ServerExit exit, String coreStack) {
-    List<FaultRecord> earlier =
+    List<FaultRecord> earlierFaults =
         faults.stream()
-            .filter(fault -> fault.askedNanos() <= exit.nanos().orElse(Long.MAX_VALUE))
+            .filter(fault -> fault.requestedNanos() <= exit.nanos().orElse(Long.MAX_VALUE))
             .toList();
-    String failed = earlier.isEmpty() ? "Node failed without an injected fault: " : "Node failed: ";
+    String prefix =
+        earlierFaults.isEmpty() ? "Node failed without an injected fault: " : "Node failed: ";
     String when =
-        exit.nanos().isEmpty() || earlier.isEmpty()
+        exit.nanos().isEmpty() || earlierFaults.isEmpty()
             ? ""
-            : " " + circumstances(exit.node(), exit.nanos().getAsLong(), earlier);
+            : " " + circumstances(exit.node(), exit.nanos().getAsLong(), earlierFaults);
     ErrorReport report = ErrorReport.ofCrash(exit.cause(), exit.output(), coreStack);
     return Finding.of(
             RunCheck.NODES,
             false,
-            List.of(failed + exit.sentence() + (exit.sentence().endsWith(".") ? "" : ".") + when))
+            List.of(prefix + exit.sentence() + (exit.sentence().endsWith(".") ? "" : ".") + when))
         .with(report.signature(), Finding.Evidence.at(exit.node(), exit.nanos(), report.text()));
   }
 
-  private static String circumstances(String node, long nanos, List<FaultRecord> earlier) {
+  private static String circumstances(String node, long nanos, List<FaultRecord> earlierFaults) {
     Optional<FaultRecord> latest =
-        earlier.reversed().stream()
+        earlierFaults.reversed().stream()
             .filter(fault -> fault.proven() && fault.nodes().contains(node))
             .findFirst();
     return "That was at %s, %s."

@@ -20,7 +20,7 @@ import minos.time.Durations;
 /** Compares the faults of a run with its script, and describes each deviation in one sentence. */
 final class FaultScriptDeviations {
 
-  private static final int NAMED_MAX = 20;
+  private static final int LISTED_FAULTS_MAX = 20;
 
   private FaultScriptDeviations() {}
 
@@ -29,39 +29,42 @@ final class FaultScriptDeviations {
    * that order.
    */
   static List<String> of(FaultScript script, RunResult result) {
-    List<FaultScript.Entry> asked = script.inOrder();
+    List<FaultScript.Entry> scripted = script.inOrder();
     List<String> reasons = new ArrayList<>();
-    for (int number = 0; number < Math.min(asked.size(), result.faults().size()); number++) {
-      reasons.addAll(of(asked.get(number), result.faults().get(number), !script.hasTriggers()));
+    for (int number = 0; number < Math.min(scripted.size(), result.faults().size()); number++) {
+      reasons.addAll(of(scripted.get(number), result.faults().get(number), !script.hasTriggers()));
     }
-    result.faults().forEach(fault -> reasons.addAll(cutShort(fault, result.faults())));
-    if (result.faults().size() < asked.size()) {
-      reasons.add(neverBegun(asked.subList(result.faults().size(), asked.size()), script, result));
+    result.faults().forEach(fault -> reasons.addAll(describeEarlyEnd(fault, result.faults())));
+    if (result.faults().size() < scripted.size()) {
+      reasons.add(
+          describeMissing(
+              scripted.subList(result.faults().size(), scripted.size()), script, result));
     }
     return reasons;
   }
 
   private static List<String> of(
-      FaultScript.Entry asked, FaultRecord fault, boolean hasFixedTimes) {
+      FaultScript.Entry scripted, FaultRecord fault, boolean hasFixedTimes) {
     if (fault.hitNobody()) {
       return List.of(
           "Fault %s hit no node: %s."
-              .formatted(asked.labelWithTime(), String.join("; ", fault.injection().evidence())));
+              .formatted(
+                  scripted.labelWithTime(), String.join("; ", fault.injection().evidence())));
     }
-    long end = asked.end().orElse(Long.MAX_VALUE);
-    return hasFixedTimes && end > asked.begin() && fault.askedNanos() >= end
+    long end = scripted.end().orElse(Long.MAX_VALUE);
+    return hasFixedTimes && end > scripted.begin() && fault.requestedNanos() >= end
         ? List.of(
             "Fault %s should have ended at %s but began only at %s: earlier faults took too long."
-                .formatted(asked.labelWithTime(), seconds(end), seconds(fault.askedNanos())))
+                .formatted(scripted.labelWithTime(), seconds(end), seconds(fault.requestedNanos())))
         : List.of();
   }
 
   /**
    * Describes a kill that ended early, because its nodes were restarted to heal another fault.
    *
-   * @param all faults of the run
+   * @param all all faults of the run
    */
-  private static List<String> cutShort(FaultRecord killed, List<FaultRecord> all) {
+  private static List<String> describeEarlyEnd(FaultRecord killed, List<FaultRecord> all) {
     Set<String> down =
         killed.fault().family() == Family.KILL
                 && killed.fault().type() != BuiltInFaultType.KILL_FOR_GOOD
@@ -75,7 +78,7 @@ final class FaultScriptDeviations {
             "Fault %s at %s ended early: at %s its nodes were restarted to heal %s."
                 .formatted(
                     killed.fault().label(),
-                    seconds(killed.askedNanos()),
+                    seconds(killed.requestedNanos()),
                     seconds(Objects.requireNonNull(other.healedNanos())),
                     other.fault().label()))
         .limit(1)
@@ -85,15 +88,15 @@ final class FaultScriptDeviations {
   private static boolean endsWithin(FaultRecord other, FaultRecord fault) {
     Long end = other.healedNanos();
     return end != null
-        && end > fault.askedNanos()
+        && end > fault.requestedNanos()
         && end < Objects.requireNonNullElse(fault.healedNanos(), Long.MAX_VALUE);
   }
 
-  private static String neverBegun(
+  private static String describeMissing(
       List<FaultScript.Entry> missing, FaultScript script, RunResult result) {
-    String some =
+    String firstLabels =
         missing.stream()
-            .limit(NAMED_MAX)
+            .limit(LISTED_FAULTS_MAX)
             .map(FaultScript.Entry::labelWithTime)
             .collect(joining(", "));
     return "%d of %d faults of %s never began: %s%s; %s."
@@ -101,20 +104,23 @@ final class FaultScriptDeviations {
             missing.size(),
             script.entries().size(),
             script.source(),
-            some,
-            missing.size() > NAMED_MAX ? " and %d more".formatted(missing.size() - NAMED_MAX) : "",
-            why(missing.getFirst(), script, result));
+            firstLabels,
+            missing.size() > LISTED_FAULTS_MAX
+                ? " and %d more".formatted(missing.size() - LISTED_FAULTS_MAX)
+                : "",
+            whyMissing(missing.getFirst(), script, result));
   }
 
-  private static String why(FaultScript.Entry first, FaultScript script, RunResult result) {
+  private static String whyMissing(FaultScript.Entry first, FaultScript script, RunResult result) {
     if (result.stopped()) {
       return "the run was stopped before them";
     }
-    long ended = result.phases().getFirst().endNanos();
-    return first.begin() < ended
+    long loadEndNanos = result.phases().getFirst().endNanos();
+    return first.begin() < loadEndNanos
         ? "earlier faults took too long"
         : "the load ended at %s; use --time %s"
             .formatted(
-                seconds(ended), Durations.label(script.timeAsWritten(Duration.ofNanos(ended))));
+                seconds(loadEndNanos),
+                Durations.label(script.timeAsWritten(Duration.ofNanos(loadEndNanos))));
   }
 }

@@ -11,115 +11,117 @@ import minos.outcome.RunCheck;
 import minos.run.RunResult;
 
 /**
- * Decides whether the faults of a run have tested what was asked for: each must be proven and
- * healed, and of each selected kind at least one must have been effective and observed. Others of
- * the kind need not be, since the last fault may begin only when the load ends. If Minos chose the
- * kinds, one of them is enough: a slow store has no time for all.
+ * Decides whether the faults of a run tested what was requested. Every fault must be proven and
+ * healed, and at least one fault of each selected kind must be effective and observed. One
+ * suffices, since the last fault may begin just as the load ends. If Minos chose the kinds, one
+ * kind is enough: a slow store leaves no time for all.
  */
 record FaultTrustCheck(RunResult result) {
 
-  /** Everything that speaks against that, one sentence each. */
+  /** Returns a one-sentence doubt for each unmet condition. */
   List<Doubt> doubts() {
     // A fault cannot hit or restart a server that has crashed.
     Doubt.Rank rank =
         result.servers().exits().isEmpty() ? Doubt.Rank.INDEPENDENT : Doubt.Rank.CONSEQUENCE;
     List<String> unproven =
-        result.faults().stream().flatMap(FaultTrustCheck::unproven).distinct().toList();
+        result.faults().stream().flatMap(FaultTrustCheck::describeUnproven).distinct().toList();
     List<Doubt> doubts = new ArrayList<>(Doubt.of(RunCheck.FAULTS, rank, unproven));
-    doubts.addAll(Doubt.of(RunCheck.FAULTS, Doubt.Rank.CONSEQUENCE, untestedKinds()));
+    doubts.addAll(Doubt.of(RunCheck.FAULTS, Doubt.Rank.CONSEQUENCE, describeUntestedKinds()));
     return doubts;
   }
 
-  private List<String> untestedKinds() {
-    if (!result.asked().needsEachKind() && withoutTurn().size() < result.asked().kinds().size()) {
+  private List<String> describeUntestedKinds() {
+    if (!result.faultPlan().needsEachKind()
+        && uncoveredKinds().size() < result.faultPlan().kinds().size()) {
       return List.of();
     }
     Stream<String> absent =
         result
-            .asked()
+            .faultPlan()
             .script()
             .filter(script -> !script.isScenario())
             .map(script -> FaultScriptDeviations.of(script, result).stream())
-            .orElseGet(this::absent);
+            .orElseGet(this::describeUninjected);
     return Stream.of(
             absent,
-            result.asked().unscheduled().stream()
+            result.faultPlan().unscheduled().stream()
                 .map(NamedFaults::name)
-                .map(FaultTrustCheck::unscheduled),
-            result.asked().kinds().stream().flatMap(kind -> untested(kind).stream()))
+                .map(FaultTrustCheck::describeUnscheduled),
+            result.faultPlan().kinds().stream().flatMap(kind -> whyUntested(kind).stream()))
         .flatMap(doubts -> doubts)
         .distinct()
         .toList();
   }
 
-  private static String unscheduled(String name) {
+  private static String describeUnscheduled(String name) {
     return "Fault "
         + name
         + " was requested, but no known sequence of the selected faults has it: drop it, or use"
         + " another --fault-schedule.";
   }
 
-  /** The selected kinds of which no fault was effective and observed. */
-  private List<NamedFaults> withoutTurn() {
-    return result.asked().kinds().stream()
-        .filter(kind -> complete(kind).isEmpty() || untested(kind).isPresent())
+  /** The selected kinds that had no effective and observed fault. */
+  private List<NamedFaults> uncoveredKinds() {
+    return result.faultPlan().kinds().stream()
+        .filter(kind -> completedFaults(kind).isEmpty() || whyUntested(kind).isPresent())
         .toList();
   }
 
   /** Whether a kind of fault was never effective, which a busy machine does not explain. */
-  boolean hasMissed() {
-    return result.asked().kinds().stream()
-        .filter(kind -> !complete(kind).isEmpty())
-        .anyMatch(
-            kind -> complete(kind).stream().allMatch(fault -> whyMissed(kind, fault).isPresent()));
+  boolean hasIneffectiveKind() {
+    return result.faultPlan().kinds().stream()
+        .filter(kind -> !completedFaults(kind).isEmpty())
+        .anyMatch(kind ->
+            completedFaults(kind).stream().allMatch(fault -> whyMissed(kind, fault).isPresent()));
   }
 
-  private static Stream<String> unproven(FaultRecord fault) {
+  private static Stream<String> describeUnproven(FaultRecord fault) {
     List<String> doubts = new ArrayList<>();
     String because =
         fault.errors().isEmpty() ? "." : ": " + String.join("; ", fault.errors()) + ".";
     if (!fault.hitNobody() && !fault.proven()) {
-      doubts.add(named(fault) + " may not have taken effect" + because);
+      doubts.add(labelWithTime(fault) + " may not have taken effect" + because);
     }
     if (!fault.hitNobody() && !fault.healed()) {
-      doubts.add(named(fault) + " may not have been healed" + because);
+      doubts.add(labelWithTime(fault) + " may not have been healed" + because);
     }
     return doubts.stream();
   }
 
   /** Describes each selected kind of fault that was never injected. */
-  private Stream<String> absent() {
-    return result.asked().kinds().stream()
-        .filter(kind -> of(kind).stream().allMatch(FaultRecord::hitNobody))
+  private Stream<String> describeUninjected() {
+    return result.faultPlan().kinds().stream()
+        .filter(kind -> faultsOf(kind).stream().allMatch(FaultRecord::hitNobody))
         .map(kind ->
             "Fault %s was requested but %s: %s."
                 .formatted(
                     kind.name(),
-                    of(kind).isEmpty()
+                    faultsOf(kind).isEmpty()
                         ? "never started"
                         : "hit no node ("
-                            + String.join("; ", of(kind).getLast().injection().evidence())
+                            + String.join("; ", faultsOf(kind).getLast().injection().evidence())
                             + ")",
                     result.stopped() ? "the run was stopped" : "use a longer --time"));
   }
 
-  /** Describes why the first fault of a kind tested nothing, if none of them did. */
-  private Optional<String> untested(NamedFaults kind) {
-    List<Optional<String>> flaws = complete(kind).stream().map(fault -> flaw(kind, fault)).toList();
-    return flaws.isEmpty() || flaws.contains(Optional.<String>empty())
+  /** If no fault of a kind tested anything, describes why the first one did not. */
+  private Optional<String> whyUntested(NamedFaults kind) {
+    List<Optional<String>> reasons =
+        completedFaults(kind).stream().map(fault -> whyNotCounted(kind, fault)).toList();
+    return reasons.isEmpty() || reasons.contains(Optional.<String>empty())
         ? Optional.empty()
-        : flaws.getFirst();
+        : reasons.getFirst();
   }
 
-  private Optional<String> flaw(NamedFaults kind, FaultRecord fault) {
+  private Optional<String> whyNotCounted(NamedFaults kind, FaultRecord fault) {
     return whyMissed(kind, fault)
-        .map(why -> named(fault) + " missed its target: " + why + ".")
+        .map(why -> labelWithTime(fault) + " missed its target: " + why + ".")
         .or(() ->
             fault
                 .exposure()
-                .unobserved()
-                .filter(why -> wasReadInTheEnd())
-                .map(why -> named(fault) + " was not observed: " + why + "."));
+                .unobservedReason()
+                .filter(why -> didFinalReadsSucceed())
+                .map(why -> labelWithTime(fault) + " was not observed: " + why + "."));
   }
 
   /**
@@ -129,25 +131,31 @@ record FaultTrustCheck(RunResult result) {
   private Optional<String> whyMissed(NamedFaults kind, FaultRecord fault) {
     boolean isExcused =
         fault.exposure().missedLeader()
-            && !(kind.isAimedByLeader() && result.servers().haveLeaders());
-    return isExcused ? Optional.empty() : fault.exposure().missed();
+            && !(kind.targetDependsOnLeader() && result.servers().reportLeaders());
+    return isExcused ? Optional.empty() : fault.exposure().ineffectiveReason();
   }
 
-  /** If not, that is reported by itself, and is why no fault was observed. */
-  private boolean wasReadInTheEnd() {
+  /**
+   * Whether all final reads succeeded. Failed final reads are reported separately, and explain why
+   * no fault was observed.
+   */
+  private boolean didFinalReadsSucceed() {
     return result.recovery().reads().succeeded() > 0
         && result.recovery().reads().missing().isEmpty();
   }
 
-  private List<FaultRecord> complete(NamedFaults kind) {
-    return of(kind).stream().filter(fault -> fault.proven() && fault.healed()).toList();
+  private List<FaultRecord> completedFaults(NamedFaults kind) {
+    return faultsOf(kind).stream().filter(fault -> fault.proven() && fault.healed()).toList();
   }
 
-  private List<FaultRecord> of(NamedFaults kind) {
+  private List<FaultRecord> faultsOf(NamedFaults kind) {
     return result.faults().stream().filter(fault -> kind.covers(fault.fault())).toList();
   }
 
-  static String named(FaultRecord fault) {
-    return "Fault " + fault.fault().label() + " at " + RunTrustCheck.seconds(fault.askedNanos());
+  static String labelWithTime(FaultRecord fault) {
+    return "Fault "
+        + fault.fault().label()
+        + " at "
+        + RunTrustCheck.seconds(fault.requestedNanos());
   }
 }

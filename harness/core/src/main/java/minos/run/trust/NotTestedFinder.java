@@ -27,47 +27,53 @@ import minos.untested.NotTested.Kind;
  * @param support the faults that its running cluster supports
  */
 public record NotTestedFinder(RunnableTest run, FaultSupport support, RunPlan plan) {
-  /** From this size on, a leader can have company in its minority. */
+  /** From this cluster size on, a minority can contain the leader and another node. */
   private static final int LARGE_CLUSTER = 5;
 
   private static final String DURABILITY = "durability";
 
-  /** What will keep the run from passing, as far as that is known before it begins. */
+  /**
+   * Lists the required items that are known, before the run begins, to be untestable. They keep the
+   * run from passing.
+   */
   public List<NotTested> requiredButImpossible() {
-    return Stream.concat(faults().impossible(), ofDescription())
+    return Stream.concat(faults().impossible(), unusedDescriptionParts())
         .filter(NotTested::isRequired)
         .toList();
   }
 
-  public List<NotTested> after(RunResult result) {
+  public List<NotTested> findAfterRun(RunResult result) {
     return NotTested.sorted(
         Stream.of(
-                objects(result),
+                unreadObjects(result),
                 operations(result),
                 durability(result),
-                faults().after(result.faults()),
-                ofDescription(),
-                limits(result),
+                faults().notTestedBy(result.faults()),
+                unusedDescriptionParts(),
+                untestedDepth(result),
                 failover(result),
-                nodes(result),
-                size())
+                unreadNodes(result),
+                untestedClusterSize())
             .flatMap(entries -> entries));
   }
 
-  private Optional<DescribedStore> described() {
+  private Optional<DescribedStore> describedStore() {
     return run.system() instanceof DescribedStore store ? Optional.of(store) : Optional.empty();
   }
 
   private UntestedFaults faults() {
     return new UntestedFaults(
-        support, plan.faults(), ExcludedFaults.in(run.test().faults().names()), described());
+        support,
+        plan.faults(),
+        ExcludedFaults.fromNames(run.test().faults().names()),
+        describedStore());
   }
 
-  private Stream<NotTested> ofDescription() {
-    return described().stream().flatMap(store -> store.leftOutBy(run.test()).stream());
+  private Stream<NotTested> unusedDescriptionParts() {
+    return describedStore().stream().flatMap(store -> store.leftOutBy(run.test()).stream());
   }
 
-  private Stream<NotTested> objects(RunResult result) {
+  private Stream<NotTested> unreadObjects(RunResult result) {
     Coverage.ReadBack read = result.operations().coverage().readBack();
     if (read.anywhere() == read.changed()) {
       return Stream.empty();
@@ -91,14 +97,18 @@ public record NotTestedFinder(RunnableTest run, FaultSupport support, RunPlan pl
             isComplete ? "use a workload that reads them" : "let a new run end by itself"));
   }
 
-  /** With few attempts that may be chance, so only many make a described operation required. */
+  /**
+   * A few attempts may all fail by chance, so a described operation is required only after many
+   * attempts.
+   */
   private Stream<NotTested> operations(RunResult result) {
     return result.operations().counts().entrySet().stream()
         .filter(counts -> counts.getValue().ok() == 0)
         .map(counts ->
             new NotTested(
                 Kind.OPERATIONS,
-                described().isPresent() && counts.getValue().begun() >= SuccessRate.TRIED_MIN
+                describedStore().isPresent()
+                        && counts.getValue().begun() >= SuccessRate.MIN_ATTEMPTS
                     ? Importance.REQUIRED
                     : Importance.HIGH,
                 counts.getKey(),
@@ -106,24 +116,24 @@ public record NotTestedFinder(RunnableTest run, FaultSupport support, RunPlan pl
                 "look at their errors in history.jsonl, or raise --time"));
   }
 
-  /** Their remedies are keys of a description. */
-  private Stream<NotTested> limits(RunResult result) {
+  /** Applies only to described stores, since the remedies are keys of a description. */
+  private Stream<NotTested> untestedDepth(RunResult result) {
     boolean isOwnWorkload =
         run.system() instanceof WorkloadSource source
             && source.ownWorkloads().stream()
                 .anyMatch(own -> own.name().equals(run.workload().name()));
-    return described().isEmpty()
+    return describedStore().isEmpty()
         ? Stream.empty()
-        : new UntestedDepth(plan.deep(), result, support.nodes(), isOwnWorkload).entries();
+        : new UntestedDepth(plan.background(), result, support.nodes(), isOwnWorkload).entries();
   }
 
-  /** Without any power loss, {@link UntestedFaults} says why. */
+  /** If the run had no power loss, {@link UntestedFaults} reports the reason. */
   private Stream<NotTested> durability(RunResult result) {
     List<FaultRecord> losses =
         result.faults().stream().filter(fault -> fault.fault().type().losesPower()).toList();
     List<FaultRecord> blackouts =
         losses.stream().filter(fault -> fault.isBlackout(run.test().roles())).toList();
-    if (losses.isEmpty() || !UntestedFaults.counted(blackouts).isEmpty()) {
+    if (losses.isEmpty() || !UntestedFaults.countedFaults(blackouts).isEmpty()) {
       return Stream.empty();
     }
     if (blackouts.isEmpty()) {
@@ -145,7 +155,7 @@ public record NotTestedFinder(RunnableTest run, FaultSupport support, RunPlan pl
             Kind.FAULTS,
             spared.isPresent() ? Importance.REQUIRED : Importance.HIGH,
             DURABILITY,
-            UntestedFaults.flaw(blackouts.getFirst()),
+            UntestedFaults.whyNotCounted(blackouts.getFirst()),
             spared
                 .map(SystemCalls.Spared::remedy)
                 .orElse("see the power loss of all nodes in faults.json")));
@@ -163,7 +173,7 @@ public record NotTestedFinder(RunnableTest run, FaultSupport support, RunPlan pl
     boolean keptLeader =
         hitLeader && result.operations().coverage().leaderChanges().equals(OptionalInt.of(0));
     List<NotTested> entries = new ArrayList<>();
-    if (keptLeader || RunTrustCheck.unserved(result).findAny().isPresent()) {
+    if (keptLeader || RunTrustCheck.faultsWithOutage(result).findAny().isPresent()) {
       entries.add(
           new NotTested(
               Kind.FAULTS,
@@ -174,7 +184,7 @@ public record NotTestedFinder(RunnableTest run, FaultSupport support, RunPlan pl
                   : "nothing succeeded during a fault that left a majority",
               "if the store has one, raise 'takeover' or --fault-interval"));
     }
-    if (described().isPresent()
+    if (describedStore().isPresent()
         && support.nodes() > 1
         && result.operations().coverage().leaderChanges().isEmpty()) {
       entries.add(
@@ -188,10 +198,8 @@ public record NotTestedFinder(RunnableTest run, FaultSupport support, RunPlan pl
     return entries.stream();
   }
 
-  /**
-   * A node that refuses clients may be a correct follower, but then nothing shows what it stores.
-   */
-  private static Stream<NotTested> nodes(RunResult result) {
+  /** A node that refuses clients may be a correct follower, but then its data is never checked. */
+  private static Stream<NotTested> unreadNodes(RunResult result) {
     Coverage coverage = result.operations().coverage();
     Coverage.ReadBack read = coverage.readBack();
     return read.byNode().entrySet().stream()
@@ -207,10 +215,11 @@ public record NotTestedFinder(RunnableTest run, FaultSupport support, RunPlan pl
         });
   }
 
-  private Stream<NotTested> size() {
+  private Stream<NotTested> untestedClusterSize() {
     int nodes = support.nodes();
-    boolean isChosen = run.system().definedNodes().isEmpty() && !run.test().roles().areNamed();
-    if (nodes >= LARGE_CLUSTER || !isChosen || !run.system().hasPeers()) {
+    boolean isSizeConfigurable =
+        run.system().definedNodes().isEmpty() && !run.test().roles().areNamed();
+    if (nodes >= LARGE_CLUSTER || !isSizeConfigurable || !run.system().hasPeers()) {
       return Stream.empty();
     }
     return Stream.of(

@@ -13,27 +13,28 @@ import minos.run.RunResult;
 
 /**
  * What a run has shown about the store, apart from its history. Stored runs, hunts and shrinking
- * all decide from this whether the store failed.
+ * all use this to decide whether the store failed.
  *
- * @param endNanos when the final reads ended, by the clock of the event loop
- * @param brokenInvariant the first invariant that the nodes broke, if they were watched
- * @param unsettled a sentence on why the nodes did not settle, if only that was checked
- * @param livenessFailure see {@link ClusterRecoveryCheck#violation}, if that was checked
+ * @param endNanos when the final reads ended, on the event loop's clock
+ * @param violatedInvariant the first invariant that the nodes violated, if invariants were checked
+ * @param settlingFailure why the nodes did not settle, as a sentence, if only settling was checked
+ * @param livenessFailure the result of {@link ClusterRecoveryCheck#checkLiveness}, if liveness was
+ *     checked
  * @param requiredAvailability the share of operations that must succeed
  */
 public record RunObservations(
     RunResult result,
     long endNanos,
-    Optional<Sighting> brokenInvariant,
-    Optional<String> unsettled,
+    Optional<Sighting> violatedInvariant,
+    Optional<String> settlingFailure,
     Optional<String> livenessFailure,
     Optional<Double> requiredAvailability) {
 
   /**
-   * The outcome of the run itself.
+   * Returns the outcome of the run itself.
    *
-   * @param checksNodes whether failures that clients may not notice make it invalid: a broken
-   *     invariant, a failure of liveness, or a node that ended by itself
+   * @param checksNodes whether failures that clients may not notice make the run invalid: a
+   *     violated invariant, a liveness failure, or a node that exited by itself
    */
   public Outcome outcome(boolean checksNodes) {
     Outcome outcome = RunTrustCheck.of(result);
@@ -44,24 +45,25 @@ public record RunObservations(
               AvailabilityCheck.of(result.total(), requiredAvailability.get()));
     }
     return checksNodes
-        ? outcome.map(RunCheck.NODES, Finding::asViolation).withFindings(internalFindings())
+        ? outcome.mapFindings(RunCheck.NODES, Finding::asViolation).withFindings(internalFindings())
         : outcome;
   }
 
   private List<Finding> internalFindings() {
-    Optional<Finding> ofInvariants =
-        brokenInvariant
+    Optional<Finding> invariantFinding =
+        violatedInvariant
             .map(RunObservations::finding)
-            .or(() -> unsettled.map(why -> Finding.of(RunCheck.INVARIANTS, true, List.of(why))));
-    Optional<Finding> ofLiveness =
+            .or(() ->
+                settlingFailure.map(why -> Finding.of(RunCheck.INVARIANTS, true, List.of(why))));
+    Optional<Finding> livenessFinding =
         livenessFailure.map(why ->
             Finding.of(
                 RunCheck.LIVENESS, true, List.of("The nodes did not recover: " + why + ".")));
-    return Stream.concat(ofInvariants.stream(), ofLiveness.stream()).toList();
+    return Stream.concat(invariantFinding.stream(), livenessFinding.stream()).toList();
   }
 
-  private static Finding finding(Sighting broken) {
-    return Finding.of(RunCheck.INVARIANTS, true, List.of(broken.sentence()))
-        .with(new ErrorReport(Signature.of(broken.property(), List.of()), ""));
+  private static Finding finding(Sighting violation) {
+    return Finding.of(RunCheck.INVARIANTS, true, List.of(violation.sentence()))
+        .with(new ErrorReport(Signature.of(violation.property(), List.of()), ""));
   }
 }

@@ -27,30 +27,30 @@ public final class RunTrustCheck {
 
   private static final double NANOS_PER_SECOND = 1e9;
 
-  /** With fewer operations during a fault, it may be chance that none succeeded. */
+  /** With fewer operations during a fault, all of them may have failed by chance. */
   private static final int OPERATIONS_MIN = 10;
 
   private RunTrustCheck() {}
 
-  /** All that the result of a run shows, without its history and the logs of its servers. */
+  /** Derives an outcome from the result of a run alone, without its history or server logs. */
   public static Outcome of(RunResult result) {
     FaultTrustCheck faults = new FaultTrustCheck(result);
     Outcome outcome =
         Outcome.EMPTY.checkedBy(
             RunCheck.FAULTS, RunCheck.NODES, RunCheck.PROGRESS, RunCheck.RECOVERY);
     for (Verdict verdict : result.operations().coverage().depth().verdicts()) {
-      outcome = outcome.with(RunCheck.labelled(verdict.checker()), verdict);
+      outcome = outcome.with(RunCheck.fromLabel(verdict.checker()), verdict);
     }
     outcome =
         outcome
             .withFindings(new CrashFindings(result.faults()).of(result.servers().exits()))
             .withDoubts(faults.doubts())
-            .withDoubts(progress(result))
-            .withDoubts(stop(result));
+            .withDoubts(progressDoubts(result))
+            .withDoubts(earlyStopDoubts(result));
     boolean isExplained =
         result.stopped()
             || !outcome.findings().isEmpty()
-            || faults.hasMissed()
+            || faults.hasIneffectiveKind()
             || neverSucceeded(result).findAny().isPresent();
     outcome = ClientRecoveryCheck.extend(outcome, result);
     Optional<String> load = result.servers().overload();
@@ -62,19 +62,19 @@ public final class RunTrustCheck {
   }
 
   /**
-   * Doubts a run that has left out what it had to test. A run that was stopped is unknown anyway,
-   * and had no time for everything.
+   * Returns doubts about the required items that a run did not test. A stopped run gets none: it is
+   * unknown anyway, and lacked the time to test everything.
    */
-  public static List<Doubt> ofCoverage(List<NotTested> notTested, boolean wasStopped) {
+  public static List<Doubt> coverageDoubts(List<NotTested> notTested, boolean wasStopped) {
     List<NotTested> required =
         notTested.stream().filter(entry -> entry.isRequired() && !wasStopped).toList();
     return Doubt.of(RunCheck.COVERAGE, Doubt.Rank.CONSEQUENCE, NotTestedText.sentences(required));
   }
 
-  private static List<Doubt> progress(RunResult result) {
+  private static List<Doubt> progressDoubts(RunResult result) {
     Optional<String> tooFew =
         new SuccessRate(result.operations().counts(), result.operations().errors())
-            .tooFew(result.recovery().reads().succeeded(), " under load");
+            .tooFewReason(result.recovery().reads().succeeded(), " under load");
     if (tooFew.isPresent()) {
       return Doubt.of(RunCheck.PROGRESS, Doubt.Rank.CAUSE, List.of(tooFew.get()));
     }
@@ -95,8 +95,8 @@ public final class RunTrustCheck {
     return doubts;
   }
 
-  private static List<Doubt> stop(RunResult result) {
-    if (!result.stopped() || result.recovery().extinct()) {
+  private static List<Doubt> earlyStopDoubts(RunResult result) {
+    if (!result.stopped() || result.recovery().allNodesExited()) {
       return List.of();
     }
     String why =
@@ -106,11 +106,11 @@ public final class RunTrustCheck {
   }
 
   /**
-   * Says why a run was stopped, instead of only that it was.
+   * Replaces the doubts about progress with the reason why the run was stopped.
    *
-   * @param cause a sentence
+   * @param cause the reason, as a sentence
    */
-  public static Outcome stoppedAt(Outcome outcome, String when, Reason cause) {
+  public static Outcome withStopReason(Outcome outcome, String when, Reason cause) {
     Reason why = Reason.of("The run was stopped at %s. %s").formatted(when, cause);
     return outcome
         .withoutDoubts(doubt -> doubt.check() == RunCheck.PROGRESS)
@@ -144,38 +144,39 @@ public final class RunTrustCheck {
    * Faults that left a majority, and overlapped no other fault, but during which no operation
    * succeeded.
    */
-  static Stream<FaultRecord> unserved(RunResult result) {
+  static Stream<FaultRecord> faultsWithOutage(RunResult result) {
     return result.faults().stream()
         .filter(fault ->
             fault.service().leavesMajority()
                 && fault.service().ok() == 0
                 && fault.service().operations() > 0)
-        .filter(fault -> fault.inForceNanos() >= result.servers().takeoverNanos())
-        // A server may rightly stop long after its files were damaged, and is then missing from the
-        // majority.
+        .filter(fault -> fault.activeNanos() >= result.servers().takeoverNanos())
+        // A server may legitimately stop long after its files were damaged, and is then missing
+        // from the majority.
         .filter(fault ->
             result.faults().stream()
                 .noneMatch(it ->
-                    it.fault().needs() == Capability.DISK_ROT
+                    it.fault().requiredCapability() == Capability.DISK_ROT
                         && it.proven()
-                        && it.askedNanos() < fault.askedNanos()))
+                        && it.requestedNanos() < fault.requestedNanos()))
         .filter(fault ->
             result.faults().stream().noneMatch(it -> !it.equals(fault) && it.overlaps(fault)));
   }
 
   /**
-   * Requests from before the takeover may rightly wait for the former leader until they time out.
+   * Requests sent before the takeover may legitimately wait for the former leader until they time
+   * out.
    */
   private static Stream<String> stalls(RunResult result) {
-    return unserved(result)
+    return faultsWithOutage(result)
         .filter(fault -> fault.service().afterTakeover() >= OPERATIONS_MIN)
         .map(fault ->
             ("%s left a majority intact for %s, but none of %d operations succeeded that began"
                     + " after the first %s; if the store needs longer to elect a leader, raise"
                     + " 'takeover'.")
                 .formatted(
-                    FaultTrustCheck.named(fault),
-                    seconds(fault.inForceNanos()),
+                    FaultTrustCheck.labelWithTime(fault),
+                    seconds(fault.activeNanos()),
                     fault.service().afterTakeover(),
                     seconds(result.servers().takeoverNanos())));
   }

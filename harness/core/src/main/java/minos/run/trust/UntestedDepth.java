@@ -21,20 +21,21 @@ import minos.untested.NotTested.Importance;
 import minos.untested.NotTested.Kind;
 
 /**
- * Finds what the data, operations and faults of a run were too small, too short or too weakly
- * checked to show of a described store, and why.
+ * Lists what a run of a described store could not reveal, and why: its data, operations or faults
+ * were too small, too short or too weakly checked.
  *
- * @param isOwnWorkload whether the user wrote the workload, so that Minos knows nothing of its
+ * @param isOwnWorkload whether the user wrote the workload, so that Minos knows nothing about its
  *     values
  */
-record UntestedDepth(RunPlan.Deep plan, RunResult result, int nodes, boolean isOwnWorkload) {
-  private static final String OWN_CHECKER = "check that with a 'checker' of your own";
-  private static final String LOWER_THRESHOLD =
+record UntestedDepth(
+    RunPlan.BackgroundPlan plan, RunResult result, int nodes, boolean isOwnWorkload) {
+  private static final String CUSTOM_CHECKER_REMEDY = "check that with a 'checker' of your own";
+  private static final String LOWER_THRESHOLD_REMEDY =
       "lower the store's threshold; Minos looks in its output and its 'files'";
 
   Stream<NotTested> entries() {
     return Stream.of(
-            spared(),
+            dataAssumedDurable(),
             fewChanges(),
             situations(),
             maintenance(),
@@ -50,21 +51,21 @@ record UntestedDepth(RunPlan.Deep plan, RunResult result, int nodes, boolean isO
     return result.operations().coverage().depth();
   }
 
-  private Stream<NotTested> spared() {
+  private Stream<NotTested> dataAssumedDurable() {
     return depth().calls().spared().stream()
         .sorted()
         .map(data ->
             new NotTested(
                 Kind.FAULTS,
                 Importance.HIGH,
-                "the loss of " + data.what(),
+                "the loss of " + data.description(),
                 "Minos takes that for durable",
                 data.remedy()));
   }
 
   private Stream<NotTested> fewChanges() {
     long changes = result.operations().coverage().total().changes();
-    return result.asked().isDense() && changes < Coverage.ENOUGH_CHANGES
+    return result.faultPlan().isDense() && changes < Coverage.ENOUGH_CHANGES
         ? Stream.of(
             entry(
                 Importance.HIGH,
@@ -75,11 +76,11 @@ record UntestedDepth(RunPlan.Deep plan, RunResult result, int nodes, boolean isO
   }
 
   private Stream<NotTested> situations() {
-    if (!result.asked().isDense() || nodes < 3 || !result.servers().haveLeaders()) {
+    if (!result.faultPlan().isDense() || nodes < 3 || !result.servers().reportLeaders()) {
       return Stream.empty();
     }
     boolean hasCallFaults =
-        result.asked().kinds().stream().anyMatch(kind -> kind.family() == Fault.Family.CRASH);
+        result.faultPlan().kinds().stream().anyMatch(kind -> kind.family() == Fault.Family.CRASH);
     return Stream.of(Situation.values())
         .filter(it -> !depth().situations().containsKey(it) && (hasCallFaults || !it.isAtCall()))
         // Another entry says so if no node has received a snapshot.
@@ -121,19 +122,19 @@ record UntestedDepth(RunPlan.Deep plan, RunResult result, int nodes, boolean isO
           entry(Importance.REQUIRED, "keys of ballast", count, "look at the logs of the nodes"));
     }
     if (limits.reason().isPresent()
-        || written.largestBytes() < BallastLimits.USUAL_SIZE.bytes() / 2) {
+        || written.largestBytes() < BallastLimits.DEFAULT_VALUE_SIZE.bytes() / 2) {
       entries.add(
           entry(
               Importance.HIGH,
               "large values",
               limits
                   .reason()
-                  .orElse("the largest had " + BallastLimits.size(written.largestBytes())),
+                  .orElse("the largest had " + BallastLimits.formatSize(written.largestBytes())),
               limits.reason().isPresent()
                   ? "if the store takes more, let 'write' and 'read' pass texts"
                   : "raise --time, or --set ballast"));
     }
-    if (!limits.deletes()) {
+    if (!limits.supportsDeletes()) {
       entries.add(
           entry(
               Importance.LOW,
@@ -145,7 +146,7 @@ record UntestedDepth(RunPlan.Deep plan, RunResult result, int nodes, boolean isO
   }
 
   private Stream<NotTested> maintenance() {
-    if (!result.asked().schedule().isReactive() && plan.ballast().valueBytes().isEmpty()) {
+    if (!result.faultPlan().schedule().isReactive() && plan.ballast().valueBytes().isEmpty()) {
       return Stream.of(
           entry(
               Importance.HIGH,
@@ -154,15 +155,15 @@ record UntestedDepth(RunPlan.Deep plan, RunResult result, int nodes, boolean isO
               "use --fault-schedule dense"));
     }
     long changes = depth().ballast().changes() + result.operations().coverage().total().changes();
-    String none = String.format(Locale.ROOT, "none was seen in %,d changes", changes);
+    String noneSeenReason = String.format(Locale.ROOT, "none was seen in %,d changes", changes);
     // A damaged snapshot proves that there was one.
     boolean hasSnapshot =
         depth().count(StoreEvent.Kind.SNAPSHOT) > 0
-            || UntestedFaults.counted(result.faults()).stream()
-                .anyMatch(BugClass.DAMAGED_SNAPSHOTS.topic()::has);
+            || UntestedFaults.countedFaults(result.faults()).stream()
+                .anyMatch(BugClass.DAMAGED_SNAPSHOTS.topic()::includes);
     List<NotTested> entries = new ArrayList<>();
     if (!hasSnapshot) {
-      entries.add(entry(Importance.HIGH, "snapshots", none, LOWER_THRESHOLD));
+      entries.add(entry(Importance.HIGH, "snapshots", noneSeenReason, LOWER_THRESHOLD_REMEDY));
     }
     if (nodes > 1 && depth().count(StoreEvent.Kind.SNAPSHOT_INSTALL) == 0) {
       entries.add(
@@ -173,7 +174,12 @@ record UntestedDepth(RunPlan.Deep plan, RunResult result, int nodes, boolean isO
               "let the store keep a shorter log, or log 'installed snapshot'"));
     }
     if (depth().count(StoreEvent.Kind.LOG_ROLL) + depth().count(StoreEvent.Kind.COMPACTION) == 0) {
-      entries.add(entry(Importance.LOW, "compactions and new log files", none, LOWER_THRESHOLD));
+      entries.add(
+          entry(
+              Importance.LOW,
+              "compactions and new log files",
+              noneSeenReason,
+              LOWER_THRESHOLD_REMEDY));
     }
     return entries.stream();
   }
@@ -192,7 +198,7 @@ record UntestedDepth(RunPlan.Deep plan, RunResult result, int nodes, boolean isO
 
   private Stream<NotTested> sizes() {
     String reason = "the workload keeps them short, and ballast has only registers";
-    return succeeded("enqueue", "append")
+    return successfulOperations("enqueue", "append")
         .limit(1)
         .map(any ->
             entry(Importance.HIGH, "long queues and lists", reason, "add a workload of your own"));
@@ -204,7 +210,7 @@ record UntestedDepth(RunPlan.Deep plan, RunResult result, int nodes, boolean isO
             Set.of(Fault.Family.PARTITION, Fault.Family.KILL, Fault.Family.PAUSE)
                 .contains(fault.fault().family()))
         .filter(FaultRecord::proven)
-        .mapToLong(FaultRecord::inForceNanos)
+        .mapToLong(FaultRecord::activeNanos)
         .max()
         .stream()
         .mapToObj(nanos ->
@@ -218,13 +224,13 @@ record UntestedDepth(RunPlan.Deep plan, RunResult result, int nodes, boolean isO
 
   private Stream<NotTested> checks() {
     Stream<NotTested> owners =
-        succeeded("release")
+        successfulOperations("release")
             .map(f ->
                 unchecked(
                     "whether only the owner can release a lock",
                     "the models of locks know no owners"));
     Stream<NotTested> refusals =
-        succeeded("cas", "acquire")
+        successfulOperations("cas", "acquire")
             .map(f ->
                 unchecked(
                     "whether a refused " + f + " was rightly refused",
@@ -232,12 +238,12 @@ record UntestedDepth(RunPlan.Deep plan, RunResult result, int nodes, boolean isO
     return isOwnWorkload ? Stream.empty() : Stream.concat(owners, refusals);
   }
 
-  private Stream<String> succeeded(String... operations) {
+  private Stream<String> successfulOperations(String... operations) {
     return Stream.of(operations).filter(result.operations()::hasSucceeded);
   }
 
   private static NotTested unchecked(String what, String reason) {
-    return new NotTested(Kind.OPERATIONS, Importance.HIGH, what, reason, OWN_CHECKER);
+    return new NotTested(Kind.OPERATIONS, Importance.HIGH, what, reason, CUSTOM_CHECKER_REMEDY);
   }
 
   private static NotTested entry(Importance importance, String what, String reason, String remedy) {

@@ -20,87 +20,88 @@ import minos.untested.NotTested;
 /**
  * Finds the topics of faults that a run has not tested, and why.
  *
- * @param described empty unless the user has described the store
+ * @param describedStore empty unless the user has described the store
  */
 record UntestedFaults(
     FaultSupport support,
-    FaultPlan asked,
+    FaultPlan plan,
     ExcludedFaults excluded,
-    Optional<DescribedStore> described) {
-  /** Those that the run cannot have, which is known before it begins. */
+    Optional<DescribedStore> describedStore) {
+  /** Lists the topics that the run cannot test; they are known before it begins. */
   Stream<NotTested> impossible() {
-    List<Fault> planned = asked.kinds().stream().flatMap(kind -> kind.faults().stream()).toList();
+    List<Fault> planned = plan.kinds().stream().flatMap(kind -> kind.faults().stream()).toList();
     return topics()
         .filter(topic -> !isSelected(topic))
-        .map(topic -> rated(topic, whyNotSelected(topic), planned));
+        .map(topic -> requiredIfExpected(topic, whyNotSelected(topic), planned));
   }
 
-  /** All that these faults have not tested. */
-  Stream<NotTested> after(List<FaultRecord> faults) {
-    List<Fault> counted = counted(faults);
+  /** Lists all topics that the given faults did not test. */
+  Stream<NotTested> notTestedBy(List<FaultRecord> faults) {
+    List<Fault> countedFaults = countedFaults(faults);
     return topics()
-        .filter(topic -> counted.stream().noneMatch(topic::has))
+        .filter(topic -> countedFaults.stream().noneMatch(topic::includes))
         .map(topic ->
-            rated(
+            requiredIfExpected(
                 topic,
                 isSelected(topic) ? whyNoEffect(topic, faults) : whyNotSelected(topic),
-                counted));
+                countedFaults));
   }
 
-  static List<Fault> counted(List<FaultRecord> faults) {
+  static List<Fault> countedFaults(List<FaultRecord> faults) {
     return faults.stream()
         .filter(fault -> fault.effective() && fault.observed())
         .map(FaultRecord::fault)
         .toList();
   }
 
-  /** Leaves out those that mean nothing for so few nodes, such as partitions of one. */
+  /** Omits topics that need more nodes, such as partitions of a single node. */
   private Stream<FaultTopic> topics() {
     return Stream.concat(
-            CustomFaultType.named(support.custom()).stream().map(FaultTopic::custom),
+            CustomFaultType.named(support.customFaults()).stream().map(FaultTopic::custom),
             Stream.of(BugClass.values()).map(BugClass::topic))
         .filter(topic -> support.nodes() > 1 || !topic.family().has(FamilyTrait.NEEDS_PEERS));
   }
 
   private boolean isSelected(FaultTopic topic) {
-    return has(asked.kinds(), topic);
+    return coversTopic(plan.kinds(), topic);
   }
 
   private boolean isExcluded(FaultTopic topic) {
     return excluded.contains(topic.types().getFirst());
   }
 
-  private static boolean has(List<NamedFaults> kinds, FaultTopic topic) {
-    return kinds.stream().flatMap(kind -> kind.faults().stream()).anyMatch(topic::has);
+  private static boolean coversTopic(List<NamedFaults> kinds, FaultTopic topic) {
+    return kinds.stream().flatMap(kind -> kind.faults().stream()).anyMatch(topic::includes);
   }
 
   /**
-   * If Minos chose the faults, the user may expect partitions, and each family that the description
-   * provides for. Damaged snapshots are excused by damaged logs, since a short run may take no
-   * snapshot.
+   * If Minos chose the faults, marks as required what the user may expect: partitions, and each
+   * fault family that the description provides for. A damaged log substitutes for a damaged
+   * snapshot, since a short run may take no snapshot.
    */
-  private NotTested rated(FaultTopic topic, NotTested entry, List<Fault> counted) {
+  private NotTested requiredIfExpected(
+      FaultTopic topic, NotTested entry, List<Fault> countedFaults) {
     Fault.Family family = topic.family();
-    if (asked.needsEachKind()
+    if (plan.needsEachKind()
         || isExcluded(topic)
-        || described.isEmpty()
-        || support.unpromised().contains(family)) {
+        || describedStore.isEmpty()
+        || support.unpromisedFamilies().contains(family)) {
       return entry;
     }
     boolean isDescribed =
-        described.get().describes(family)
-            && topic.types().getFirst().isSurvived()
-            && support.canHit(topic.types().getFirst())
+        describedStore.get().describes(family)
+            && topic.types().getFirst().isSurvivable()
+            && support.hasEnoughNodes(topic.types().getFirst())
             && (family == Fault.Family.CUSTOM
-                || counted.stream().noneMatch(fault -> fault.family() == family));
+                || countedFaults.stream().noneMatch(fault -> fault.family() == family));
     boolean isExpected = isDescribed || topic.equals(BugClass.PARTITIONS.topic());
-    return isExpected && !isTestedByOthers(topic) ? entry.required() : entry;
+    return isExpected && !isTestedByOthers(topic) ? entry.asRequired() : entry;
   }
 
   /** The runs of a suite share the duty to test each family, and each fault of the description. */
   private boolean isTestedByOthers(FaultTopic topic) {
-    return asked.kinds().stream().anyMatch(kind -> kind.family() == topic.family())
-        && asked.testedByOthers().stream()
+    return plan.kinds().stream().anyMatch(kind -> kind.family() == topic.family())
+        && plan.testedByOthers().stream()
             .anyMatch(type ->
                 topic.family() == Fault.Family.CUSTOM
                     ? topic.types().contains(type)
@@ -111,31 +112,31 @@ record UntestedFaults(
     if (isExcluded(topic)) {
       return entry(topic, "left out by --faults or by a quarantine", "use --faults available");
     }
-    if (has(asked.unscheduled(), topic)) {
+    if (coversTopic(plan.unscheduled(), topic)) {
       return entry(topic, "the schedule has no place for it", "use another --fault-schedule");
     }
-    if (support.unpromised().contains(topic.family())) {
+    if (support.unpromisedFamilies().contains(topic.family())) {
       return entry(
           topic,
           "'promises' leaves it out",
           "add it to 'faults' there if the store should survive it");
     }
-    if (topic.types().stream().noneMatch(support::canHit)) {
+    if (topic.types().stream().noneMatch(support::hasEnoughNodes)) {
       return entry(topic, "Minos does that only to a minority of the nodes", "use --nodes 3");
     }
     Optional<FaultType> usable =
-        topic.types().stream().filter(type -> support.lacking(type).isEmpty()).findFirst();
+        topic.types().stream().filter(type -> support.whyUnavailable(type).isEmpty()).findFirst();
     if (usable.isEmpty()) {
       return entry(
           topic,
-          support.lacking(topic.types().getFirst()).orElseThrow(),
-          described.isPresent() ? topic.toEnable() : "see: minos list faults");
+          support.whyUnavailable(topic.types().getFirst()).orElseThrow(),
+          describedStore.isPresent() ? topic.remedy() : "see: minos list faults");
     }
 
     return entry(
         topic,
         "not selected",
-        usable.get().isSurvived()
+        usable.get().isSurvivable()
             ? "use --faults available"
             : "use --faults " + usable.get().label());
   }
@@ -143,9 +144,9 @@ record UntestedFaults(
   private static NotTested whyNoEffect(FaultTopic topic, List<FaultRecord> faults) {
     String reason =
         faults.reversed().stream()
-            .filter(fault -> topic.has(fault.fault()))
+            .filter(fault -> topic.includes(fault.fault()))
             .findFirst()
-            .map(UntestedFaults::flaw)
+            .map(UntestedFaults::whyNotCounted)
             .orElse("not scheduled in this run");
     return entry(
         topic,
@@ -155,9 +156,9 @@ record UntestedFaults(
             : "raise --time");
   }
 
-  static String flaw(FaultRecord fault) {
+  static String whyNotCounted(FaultRecord fault) {
     return fault.proven()
-        ? fault.exposure().missed().or(fault.exposure()::unobserved).orElseThrow()
+        ? fault.exposure().ineffectiveReason().or(fault.exposure()::unobservedReason).orElseThrow()
         : String.join("; ", fault.hitNobody() ? fault.injection().evidence() : fault.errors());
   }
 

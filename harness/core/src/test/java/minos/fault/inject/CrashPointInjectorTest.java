@@ -36,8 +36,8 @@ class CrashPointInjectorTest {
   void may_be_there_before_it_says_that_it_waits() throws Exception {
     String words = "ended itself at " + POINT;
 
-    assertTrue(inflict(new Doomed("", Node.State.GONE, words)).how().label().contains(POINT));
-    assertTrue(inflict(Doomed.silent(Node.State.GONE, words)).how().label().contains(POINT));
+    assertTrue(inflict(new Doomed("", Node.State.GONE, words)).change().label().contains(POINT));
+    assertTrue(inflict(Doomed.silent(Node.State.GONE, words)).change().label().contains(POINT));
   }
 
   @Test

@@ -33,7 +33,8 @@ class CustomFaultInjectorTest {
 
   @Test
   void is_proven_by_what_its_command_shows() {
-    FaultOutcome outcome = injector.repeat(COMPACT, new FaultValue.Nodes(List.of("n1")), NONE);
+    FaultOutcome outcome =
+        injector.injectResolved(COMPACT, new FaultValue.Nodes(List.of("n1")), NONE);
 
     assertEquals(List.of("compacted"), outcome.evidence());
     assertEquals(List.of(), outcome.errors());
@@ -43,7 +44,8 @@ class CustomFaultInjectorTest {
   void has_no_evidence_if_its_command_fails_and_is_healed_all_the_same() {
     commands.failure = Optional.of("exit code 1");
 
-    FaultOutcome outcome = injector.repeat(COMPACT, new FaultValue.Nodes(List.of("n1")), NONE);
+    FaultOutcome outcome =
+        injector.injectResolved(COMPACT, new FaultValue.Nodes(List.of("n1")), NONE);
     FaultOutcome healed = injector.heal(NONE);
 
     assertEquals(List.of(), outcome.evidence());
@@ -57,7 +59,8 @@ class CustomFaultInjectorTest {
   void is_healed_together_with_a_fault_that_keeps_its_node_down() {
     Fault kill = new Fault.OnNodes(BuiltInFaultType.KILL, AutomaticTargetNodes.ONE);
     ActiveFaults killed = new ActiveFaults(List.of(Fault.Resolved.read(kill, List.of("n1"))));
-    FaultOutcome ignored = injector.repeat(COMPACT, new FaultValue.Nodes(List.of("n1")), NONE);
+    FaultOutcome ignored =
+        injector.injectResolved(COMPACT, new FaultValue.Nodes(List.of("n1")), NONE);
 
     assertEquals(List.of(), injector.heal(killed).errors());
     assertEquals(List.of(), injector.healDelayed(killed).evidence());

@@ -23,7 +23,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 class FaultLogTest {
   private static final List<String> NODES = List.of("n1", "n2", "n3");
 
-  private record Seen(long nanos, long begun, long ended, long ok) implements Nemesis.Witness {}
+  private record Seen(long nanos, long startedOps, long completedOps, long okOps)
+      implements Nemesis.LoadProgress {}
 
   @ParameterizedTest(name = "{0} killed after {1} answers: {2}")
   @CsvSource({"n1, 1, true", "n1+n2, 1, false", "n1, 0, false"})
@@ -35,7 +36,7 @@ class FaultLogTest {
             new FaultValue.Nodes(List.of(killed.split("\\+"))), List.of("GONE"), List.of());
 
     int number = log.begin(Fault.byLabel("kill-one").orElseThrow(), 1, Optional.empty());
-    log.applied(number, outcome, new Seen(2, 9, 9, answers), Roles.alike(NODES));
+    log.recordInjection(number, outcome, new Seen(2, 9, 9, answers), Roles.singleRole(NODES));
 
     assertEquals(expected, log.records().getFirst().service().leavesMajority());
   }
@@ -45,15 +46,15 @@ class FaultLogTest {
     FaultLog log = new FaultLog();
     Seen now = new Seen(2, 9, 9, 9);
     int failed = log.begin(Fault.byLabel("kill-leader").orElseThrow(), 1, Optional.empty());
-    log.applied(
+    log.recordInjection(
         failed,
         new FaultOutcome(FaultValue.Nodes.NOBODY, List.of(), List.of("n1 is RUNNING")),
         now,
-        Roles.alike(NODES));
+        Roles.singleRole(NODES));
     int cut = log.begin(Fault.byLabel("partition-client-one").orElseThrow(), 2, Optional.empty());
     FaultValue value = FaultValue.read(Fault.Family.PARTITION, Map.of("n2", List.of("clients")));
-    log.applied(
-        cut, new FaultOutcome(value, List.of("dropped"), List.of()), now, Roles.alike(NODES));
+    log.recordInjection(
+        cut, new FaultOutcome(value, List.of("dropped"), List.of()), now, Roles.singleRole(NODES));
     int next = log.begin(Fault.byLabel("pause-n3").orElseThrow(), 3, Optional.empty());
 
     assertEquals(

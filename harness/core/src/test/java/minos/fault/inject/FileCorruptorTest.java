@@ -28,7 +28,7 @@ class FileCorruptorTest {
         new FileCorruptor(new OneNodeCluster(store)).inject(store, HOW);
 
     assertEquals(List.of("asked", "asked", "asked", "kill", "start"), store.seen);
-    assertEquals("flip raft.snapshot", done.how().label().substring(0, 18));
+    assertEquals("flip raft.snapshot", done.change().label().substring(0, 18));
   }
 
   @Test

@@ -80,7 +80,7 @@ class ProcessFaultInjectorTest {
 
     FaultOutcome outcome =
         new ProcessFaultInjector(onlyNodes, Node.State.GONE, Node::start)
-            .repeat(
+            .injectResolved(
                 BuiltInFaultType.POWER_LOSS,
                 new FaultValue.Nodes(List.of("n1", "n2")),
                 new ActiveFaults(List.of()));
@@ -88,6 +88,7 @@ class ProcessFaultInjectorTest {
     assertEquals(
         List.of("stall n1", "stall n2", "resume n1", "resume n2", "kill n1", "kill n2"), calls);
     assertEquals(
-        Optional.of("n2 lost nothing; Minos had to spare its log"), outcome.exposure().missed());
+        Optional.of("n2 lost nothing; Minos had to spare its log"),
+        outcome.exposure().ineffectiveReason());
   }
 }

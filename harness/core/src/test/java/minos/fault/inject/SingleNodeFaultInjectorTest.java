@@ -47,7 +47,7 @@ class SingleNodeFaultInjectorTest {
 
   @Test
   void takes_it_from_the_same_minority_all_over_the_run() {
-    DataLossLimit promises = new DataLossLimit(() -> Roles.alike(Deployment.nodeNames(5)));
+    DataLossLimit promises = new DataLossLimit(() -> Roles.singleRole(Deployment.nodeNames(5)));
 
     assertEquals(List.of("n4"), promises.allowLoss(List.of("n4")));
     assertEquals(List.of("n2"), promises.allowLoss(List.of("n2", "n3")));
@@ -57,13 +57,13 @@ class SingleNodeFaultInjectorTest {
 
   @Test
   void takes_it_from_no_more_than_a_minority_of_the_voters_that_are_left() {
-    DataLossLimit promises = new DataLossLimit(() -> Roles.alike(Deployment.nodeNames(5)));
+    DataLossLimit promises = new DataLossLimit(() -> Roles.singleRole(Deployment.nodeNames(5)));
     assertEquals(
         List.of("n1", "n5"), promises.allowRemoval(List.of("n1", "n5")), "nothing is lost yet");
     assertEquals(
         List.of("n1"), promises.allowLoss(List.of("n3")), "who is away is missed by nobody");
 
-    promises.allRejoined();
+    promises.markAllRejoined();
 
     assertEquals(List.of("n3"), promises.allowLoss(List.of("n3")));
     assertEquals(List.of("n1"), promises.allowRemoval(List.of("n5")), "n1 and n3 were hurt");
@@ -74,8 +74,9 @@ class SingleNodeFaultInjectorTest {
     List<String> nodes = List.of("n1", "n2", "n3", "n4");
     Fault stop = Fault.byLabel("stop-one").orElseThrow();
 
-    assertTrue(stop.leavesMajority(new FaultValue.Nodes(List.of("n1")), Roles.alike(nodes)));
-    assertFalse(stop.leavesMajority(new FaultValue.Nodes(List.of("n1", "n2")), Roles.alike(nodes)));
+    assertTrue(stop.leavesMajority(new FaultValue.Nodes(List.of("n1")), Roles.singleRole(nodes)));
+    assertFalse(
+        stop.leavesMajority(new FaultValue.Nodes(List.of("n1", "n2")), Roles.singleRole(nodes)));
   }
 
   @Test
@@ -90,7 +91,7 @@ class SingleNodeFaultInjectorTest {
     assertTrue(String.valueOf(refused.getMessage()).contains("it tells its own time"));
     assertTrue(
         NamedFaults.parse("clock", closed).getFirst().faults().stream()
-            .allMatch(fault -> fault.needs() == Capability.CLOCK_WALL));
+            .allMatch(fault -> fault.requiredCapability() == Capability.CLOCK_WALL));
   }
 
   @Test

@@ -115,7 +115,7 @@ class UpgradeInjectorTest {
   @Test
   void is_repeated_from_its_record() {
     FaultOutcome repeated =
-        injector.repeat(
+        injector.injectResolved(
             BuiltInFaultType.UPGRADE,
             FaultValue.read(Fault.Family.UPGRADE, Map.of("n2", "v1 to v3")),
             NONE);

@@ -57,7 +57,7 @@ class DenseScheduleTest {
     List<NamedFaults> untested = new ArrayList<>(kinds);
     FaultSchedule schedule =
         DenseRounds.schedule(
-            kinds, Roles.alike(Deployment.nodeNames(nodes)), Optional.empty(), new Seed(seed));
+            kinds, Roles.singleRole(Deployment.nodeNames(nodes)), Optional.empty(), new Seed(seed));
     Map<Kind, StoreView.Seen> events = new EnumMap<>(Kind.class);
     events.putAll(earlier);
     List<Next> steps = new ArrayList<>();
@@ -66,7 +66,7 @@ class DenseScheduleTest {
           schedule
               .seeing(
                   new StoreView(
-                      Roles.alike(Deployment.nodeNames(nodes)),
+                      Roles.singleRole(Deployment.nodeNames(nodes)),
                       Optional.of("n2"),
                       Map.copyOf(events),
                       List.of(),

@@ -152,10 +152,10 @@ class FaultScriptTest {
         new Invocation("start-partition", null, N1_DEAF, Map.of("as", "partition-one")),
         CUT.operation());
     assertEquals("kill-leader", KILL.label());
-    assertEquals(Set.of("n1", "n2"), CUT.named());
-    assertEquals(Set.of("n3"), KILL.named());
+    assertEquals(Set.of("n1", "n2"), CUT.namedNodes());
+    assertEquals(Set.of("n3"), KILL.namedNodes());
     Fault.Resolved clients = chosen("partition-client-one", Map.of("n2", List.of("clients")));
-    assertEquals(Set.of("n2"), clients.named(), "clients are no node");
+    assertEquals(Set.of("n2"), clients.namedNodes(), "clients are no node");
   }
 
   @Test

@@ -192,7 +192,7 @@ class KnownSequencesTest {
   private static List<Fault> faults(List<NamedFaults> selected, List<String> nodes, Seed seed) {
     FaultSchedule schedule =
         new FaultTiming(SchedulePattern.KNOWN_SEQUENCES, Optional.of(Duration.ofSeconds(4)))
-            .schedule(selected, Roles.alike(nodes), Duration.ofMinutes(10), seed);
+            .schedule(selected, Roles.singleRole(nodes), Duration.ofMinutes(10), seed);
     return ScheduledAction.of(schedule, Long.MAX_VALUE).stream()
         .map(ScheduledAction::action)
         .filter(FaultAction.Inject.class::isInstance)

@@ -95,7 +95,7 @@ class ScenarioTest {
     while (actions.size() < count) {
       StoreView view =
           new StoreView(
-              Roles.alike(List.of()),
+              Roles.singleRole(List.of()),
               Optional.of(leader),
               Map.of(StoreEvent.Kind.WRITE, new StoreView.Seen(leader, nanos, nanos)),
               List.of(),

@@ -122,7 +122,7 @@ class SchedulePatternTest {
           new FaultTiming(SchedulePattern.STAGGERED, Optional.empty())
               .schedule(
                   all,
-                  Roles.alike(Deployment.nodeNames(5)),
+                  Roles.singleRole(Deployment.nodeNames(5)),
                   Duration.ofNanos(time),
                   new Seed(seed));
 
@@ -138,7 +138,7 @@ class SchedulePatternTest {
     List<NamedFaults> kinds = NamedFaults.parse("kill-one,pause-one", FIVE);
     FaultSchedule schedule =
         new FaultTiming(SchedulePattern.BURSTS, Optional.of(Duration.ofSeconds(4)))
-            .schedule(kinds, Roles.alike(Deployment.nodeNames(5)), MINUTE, new Seed(3));
+            .schedule(kinds, Roles.singleRole(Deployment.nodeNames(5)), MINUTE, new Seed(3));
     long now = 0;
     long broken = 0;
     long heals = 0;
@@ -326,7 +326,7 @@ class SchedulePatternTest {
       SchedulePattern rhythm, List<NamedFaults> kinds, Optional<Duration> interval, Seed seed) {
     FaultSchedule schedule =
         new FaultTiming(rhythm, interval)
-            .schedule(kinds, Roles.alike(Deployment.nodeNames(5)), MINUTE, seed);
+            .schedule(kinds, Roles.singleRole(Deployment.nodeNames(5)), MINUTE, seed);
     List<Step> steps = new ArrayList<>();
     int inForce = 0;
     for (ScheduledAction begun : ScheduledAction.of(schedule, MINUTE.toNanos())) {

@@ -39,7 +39,7 @@ class ScriptScheduleTest {
     return SCHEDULE
         .seeing(
             new StoreView(
-                Roles.alike(List.of()),
+                Roles.singleRole(List.of()),
                 Optional.empty(),
                 Map.of(Kind.LEADER, new StoreView.Seen("n1", electedNanos, electedNanos)),
                 List.of(),

@@ -79,10 +79,10 @@ class SuccessionRoundTest {
             "kill", nodes, new SuccessionPlan(Lag.DIFF, Lag.DIFF, isHeirNeeded, Map.of(), false))) {
       if (step instanceof RoundStep.Inject inject) {
         injected.add(inject.fault().apply(view(nodes), 1L));
-        logs.away.addAll(injected.getLast().named());
+        logs.away.addAll(injected.getLast().namedNodes());
       } else if (step instanceof RoundStep.Perform perform
           && perform.action() instanceof FaultAction.Heal heal) {
-        logs.away.removeAll(injected.get((int) heal.number().getAsLong() - 1).named());
+        logs.away.removeAll(injected.get((int) heal.number().getAsLong() - 1).namedNodes());
       } else if (step instanceof RoundStep.Await await && await.event() == StoreEvent.Kind.WRITE) {
         logs.write();
       }
@@ -105,7 +105,7 @@ class SuccessionRoundTest {
         actions.add(
             inject.fault().apply(view(3), 1L).isArmed() && !inject.awaited() ? "arm" : "inject");
       } else if (step instanceof RoundStep.Perform perform) {
-        actions.add(perform.action().family().healing());
+        actions.add(perform.action().family().healOperation());
       }
     }
 
@@ -128,7 +128,7 @@ class SuccessionRoundTest {
 
   private static StoreView view(int nodes) {
     return new StoreView(
-        Roles.alike(Deployment.nodeNames(nodes)),
+        Roles.singleRole(Deployment.nodeNames(nodes)),
         Optional.of("n1"),
         Map.of(),
         List.of(),

@@ -236,6 +236,6 @@ class NamedPartitionShapeTest {
 
   /** The smallest number of nodes for which the shape has an effect. */
   private static int nodesMin(NamedPartitionShape shape) {
-    return IntStream.rangeClosed(1, 9).filter(shape::cuts).findFirst().orElseThrow();
+    return IntStream.rangeClosed(1, 9).filter(shape::canPartition).findFirst().orElseThrow();
   }
 }

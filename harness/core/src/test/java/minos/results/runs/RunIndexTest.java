@@ -168,9 +168,9 @@ class RunIndexTest {
         SampleRunFolders.write(results, "raft-kv-register/20261120T010000.000", 3, "invalid");
     SampleRunFolders.write(results, "raft-kv-register/20261121T010000.000", 4, "invalid");
 
-    List<RunSummary> before = RunIndex.before(new RunFolder(own), 5);
+    List<RunSummary> before = RunIndex.runsBefore(new RunFolder(own), 5);
 
     assertEquals(List.of(2L, 1L), before.stream().map(each -> each.tested().seed()).toList());
-    assertEquals(1, RunIndex.before(new RunFolder(own), 1).size());
+    assertEquals(1, RunIndex.runsBefore(new RunFolder(own), 1).size());
   }
 }

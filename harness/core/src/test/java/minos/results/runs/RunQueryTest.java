@@ -42,7 +42,7 @@ class RunQueryTest {
     "'', -seen, 2 1 12",
   })
   void finds_and_sorts(String words, String sort, String seeds) throws Exception {
-    List<RunSummary> found = RunQuery.parse(words, sort).of(new RunIndex(results).runs());
+    List<RunSummary> found = RunQuery.parse(words, sort).select(new RunIndex(results).runs());
 
     assertEquals(
         seeds,

@@ -52,13 +52,13 @@ class BallastRunTest {
   }
 
   private RunPlan plan(boolean readsAreCurrent, StateRequest state) {
-    return plan(new RunPlan.Deep(ALL, 4, readsAreCurrent, false, state, new Seed(1)));
+    return plan(new RunPlan.BackgroundPlan(ALL, 4, readsAreCurrent, false, state, new Seed(1)));
   }
 
-  private RunPlan plan(RunPlan.Deep deep) {
+  private RunPlan plan(RunPlan.BackgroundPlan deep) {
     RunPlan usual = run.plan();
     return new RunPlan(
-        usual.operations(), usual.clients(), usual.faults(), usual.time(), usual.limits(), deep);
+        usual.operations(), usual.clients(), usual.faults(), usual.time(), usual.timeouts(), deep);
   }
 
   private RunResult result(boolean readsAreCurrent, StateRequest state) {
@@ -201,7 +201,9 @@ class BallastRunTest {
         Generators.each(
             List.of(new Invocation("read", 0L, null, Map.of(Client.CONTINUE_AT, "n1"))));
     RunPlan stale =
-        plan(new RunPlan.Deep(BallastLimits.OFF, 0, false, true, StateRequest.NONE, new Seed(1)));
+        plan(
+            new RunPlan.BackgroundPlan(
+                BallastLimits.OFF, 0, false, true, StateRequest.NONE, new Seed(1)));
 
     RunResult unused = new Runner(stale, run.system, run.time, run.sink, status -> {}).run();
 

@@ -25,7 +25,7 @@ class AdaptiveRateTest {
     List<Long> begins = new ArrayList<>();
     for (long now = 0; now < 60 * SECOND; now = Math.max(now, rate.dueNanos())) {
       begins.add(now);
-      rate.began(now);
+      rate.recordStart(now);
       rate.latency().add(begins.size() % 10 == 0 ? 2 * SECOND : latencyMillis * 1_000_000);
     }
     return begins;

@@ -62,7 +62,7 @@ class ClientRouterTest {
     for (FaultRecord fault : runs.run().faults()) {
       assertEquals(
           2 * NODES.size(),
-          sent(fault.askedNanos(), fault.askedNanos() + fault.inForceNanos()).size(),
+          sent(fault.requestedNanos(), fault.requestedNanos() + fault.activeNanos()).size(),
           fault::toString);
     }
   }
@@ -98,7 +98,7 @@ class ClientRouterTest {
     Invocation read = new Invocation("read", 1L, null);
     router.begin(1, read).end(Op.Type.OK);
     router.begin(0, write).end(Op.Type.FAIL);
-    ClientRouter.Trip elsewhere = router.begin(0, write);
+    ClientRouter.RoutedOperation elsewhere = router.begin(0, write);
     elsewhere.end(Op.Type.OK);
 
     assertEquals("n2", elsewhere.node());
@@ -111,15 +111,15 @@ class ClientRouterTest {
 
     FaultRecord fault = runs.run().faults().getFirst();
 
-    assertTrue(fault.service().ok() > 80 * fault.inForceNanos() / SECOND, fault::toString);
+    assertTrue(fault.service().ok() > 80 * fault.activeNanos() / SECOND, fault::toString);
   }
 
   @Test
   void keeps_a_client_at_the_node_that_gave_it_a_lock() {
     ClientRouter router = new ClientRouter(NODES, () -> 0, Optional.empty(), 0);
-    ClientRouter.Trip acquired = router.begin(1, new Invocation("acquire", 1L, null));
+    ClientRouter.RoutedOperation acquired = router.begin(1, new Invocation("acquire", 1L, null));
     acquired.end(Op.Type.OK);
-    router.visitAll();
+    router.probeAllNodes();
 
     assertEquals(acquired.node(), router.begin(1, new Invocation("release", 1L, null)).node());
   }

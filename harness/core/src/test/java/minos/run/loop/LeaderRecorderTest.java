@@ -49,7 +49,7 @@ class LeaderRecorderTest {
   }
 
   private void ask() {
-    leaders.read();
+    leaders.poll();
     time.runUntil(() -> leaders.isAnswered());
   }
 }

@@ -44,7 +44,7 @@ class ReadBackTest {
   /** Writes each key once, for 5 s; the workload itself reads only key 0. */
   ReadBackTest() {
     runs.routesClients = true;
-    runs.nextAttempt = NodeSwitches::anywhere;
+    runs.nextAttempt = NodeSwitches::routeAnywhere;
     runs.length = Duration.ofSeconds(5);
     runs.load =
         Generators.draw(new Seed(1), (number, seed) -> new Invocation("write", number, number));
@@ -108,8 +108,8 @@ class ReadBackTest {
     runs.finalReads = Generators.once(new Invocation("read", 0L, null));
     runs.limits =
         RunTimeouts.DEFAULT
-            .afterClients(Duration.ofSeconds(10))
-            .promising(Duration.ofSeconds(seconds));
+            .withClientTimeout(Duration.ofSeconds(10))
+            .withPromisedRecovery(Duration.ofSeconds(seconds));
     runs.time.after(4 * SECOND, () -> runs.system.vice = Vice.ANSWERS_LATE);
     runs.time.after(15 * SECOND, () -> runs.system.vice = Vice.NONE);
 
@@ -124,7 +124,7 @@ class ReadBackTest {
   }
 
   private Validity withRecoveryInTwoSeconds() {
-    runs.limits = RunTimeouts.DEFAULT.promising(Duration.ofSeconds(2));
+    runs.limits = RunTimeouts.DEFAULT.withPromisedRecovery(Duration.ofSeconds(2));
     return RunTrustCheck.of(runs.run()).validity();
   }
 
@@ -163,7 +163,7 @@ class ReadBackTest {
 
   @Test
   void take_longer_than_a_promised_recovery_while_they_succeed() {
-    runs.limits = RunTimeouts.DEFAULT.promising(Duration.ofMillis(50));
+    runs.limits = RunTimeouts.DEFAULT.withPromisedRecovery(Duration.ofMillis(50));
 
     RunResult result = runs.run();
 

@@ -24,16 +24,17 @@ class RereadsTest {
 
   private void write(long key, Op.Type outcome, long tookNanos) {
     assertEquals(
-        Optional.empty(), rereads.ended(new Invocation("write", key, 1L), outcome, 0, tookNanos));
+        Optional.empty(),
+        rereads.followUp(new Invocation("write", key, 1L), outcome, 0, tookNanos));
   }
 
   /** The keys that are read one after the other once a read has succeeded. */
   private List<Object> chain(long nanos) {
     List<Object> keys = new ArrayList<>();
     Invocation first = new Invocation("read", 99L, null);
-    for (Optional<Invocation> next = rereads.ended(first, Op.Type.OK, nanos, nanos);
+    for (Optional<Invocation> next = rereads.followUp(first, Op.Type.OK, nanos, nanos);
         next.isPresent();
-        next = rereads.ended(next.get(), Op.Type.OK, nanos, nanos)) {
+        next = rereads.followUp(next.get(), Op.Type.OK, nanos, nanos)) {
       keys.add(next.get().key());
     }
     return keys;
@@ -75,14 +76,14 @@ class RereadsTest {
 
     List<Invocation> reads =
         LongStream.rangeClosed(1, 5)
-            .mapToObj(
-                key -> rereads.ended(new Invocation("write", key, 1L), Op.Type.OK, SECOND, SECOND))
+            .mapToObj(key ->
+                rereads.followUp(new Invocation("write", key, 1L), Op.Type.OK, SECOND, SECOND))
             .flatMap(Optional::stream)
             .toList();
 
     assertEquals(
         LongStream.rangeClosed(1, 3)
-            .mapToObj(key -> NodeSwitches.at("n2", new Invocation("read", key, null)))
+            .mapToObj(key -> NodeSwitches.routeTo("n2", new Invocation("read", key, null)))
             .toList(),
         reads);
   }

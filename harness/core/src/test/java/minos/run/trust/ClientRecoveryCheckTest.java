@@ -63,7 +63,7 @@ class ClientRecoveryCheckTest {
 
   @Test
   void fails_if_the_user_promised_that_it_recovers_in_that_time() {
-    runs.limits = RunTimeouts.DEFAULT.promising(Duration.ofSeconds(12));
+    runs.limits = RunTimeouts.DEFAULT.withPromisedRecovery(Duration.ofSeconds(12));
 
     Outcome outcome = RunTrustCheck.of(runs.run());
 
@@ -84,12 +84,12 @@ class ClientRecoveryCheckTest {
     assertEquals(Validity.UNKNOWN, outcome.validity());
     assertTrue(outcome.verdict().reasons().getFirst().contains("n1 exited"), outcome::toString);
     assertTrue(outcome.isDoubtedBy(RunCheck.RECOVERY));
-    assertEquals(List.of(), outcome.causes());
+    assertEquals(List.of(), outcome.doubtsToReport());
   }
 
   @Test
   void did_not_recover_as_promised_even_if_no_server_is_left() {
-    runs.limits = RunTimeouts.DEFAULT.promising(Duration.ofSeconds(12));
+    runs.limits = RunTimeouts.DEFAULT.withPromisedRecovery(Duration.ofSeconds(12));
     runs.system.deaths = List.of("n1 exited with code 3");
     runs.time.after(15 * SECOND, () -> runs.system.servers.forEach(MapSystem.Server::kill));
 
@@ -109,7 +109,7 @@ class ClientRecoveryCheckTest {
 
   @Test
   void is_unknown_despite_the_promise_if_the_machine_was_overloaded() {
-    runs.limits = RunTimeouts.DEFAULT.promising(Duration.ofSeconds(12));
+    runs.limits = RunTimeouts.DEFAULT.withPromisedRecovery(Duration.ofSeconds(12));
     runs.system.overload = Optional.of("load 40 on 2 processors");
 
     Outcome outcome = RunTrustCheck.of(runs.runHeldUp());

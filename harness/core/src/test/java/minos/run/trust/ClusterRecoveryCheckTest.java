@@ -106,7 +106,7 @@ class ClusterRecoveryCheckTest {
                 false,
                 Optional.empty()),
             false);
-    return new ClusterRecoveryCheck(cluster, workload, OPTIONS).violation(calm);
+    return new ClusterRecoveryCheck(cluster, workload, OPTIONS).checkLiveness(calm);
   }
 
   private record ReadsAndWrites(Generator work) implements Workload {

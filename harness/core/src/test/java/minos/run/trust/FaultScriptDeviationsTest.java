@@ -77,7 +77,7 @@ class FaultScriptDeviationsTest {
         List.of(
             "Fault kill-n2 at 4.0 s should have ended at 5.0 s but began only at 5.2 s: earlier"
                 + " faults took too long."),
-        FaultScriptDeviations.of(result.asked().script().orElseThrow(), with(result, faults)));
+        FaultScriptDeviations.of(result.faultPlan().script().orElseThrow(), with(result, faults)));
   }
 
   @Test
@@ -168,7 +168,7 @@ class FaultScriptDeviationsTest {
   private static RunResult with(RunResult result, List<FaultRecord> faults) {
     return new RunResult(
         result.operations(),
-        result.asked(),
+        result.faultPlan(),
         faults,
         result.servers(),
         result.phases(),

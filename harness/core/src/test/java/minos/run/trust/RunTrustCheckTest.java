@@ -274,14 +274,14 @@ class RunTrustCheckTest {
   }
 
   private static FaultRecord unmet(FaultRecord fault) {
-    return fault.unobserved("no client had an open operation during it");
+    return fault.asUnobserved("no client had an open operation during it");
   }
 
   private static List<String> reasons(RunResult result, FaultRecord... only) {
     RunResult other =
         new RunResult(
             result.operations(),
-            result.asked(),
+            result.faultPlan(),
             List.of(only),
             result.servers(),
             result.phases(),
@@ -295,7 +295,7 @@ class RunTrustCheckTest {
     return StoredFaults.record(
         fault.fault(),
         value,
-        fault.askedNanos(),
+        fault.requestedNanos(),
         fault.appliedNanos(),
         evidence,
         fault.healedNanos(),

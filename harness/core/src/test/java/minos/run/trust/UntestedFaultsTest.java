@@ -64,7 +64,7 @@ class UntestedFaultsTest {
     assertEquals(
         List.of(stillRequired),
         untested("available", memory)
-            .after(List.of())
+            .notTestedBy(List.of())
             .filter(NotTested::isRequired)
             .map(NotTested::what)
             .limit(1)

@@ -97,14 +97,14 @@ public final class CheckOptions {
       paramLabel = "60s",
       defaultValue = "60s",
       description = "Time limit for checking a history (default: ${DEFAULT-VALUE}).")
-  private Duration time = Limits.DEFAULT.time();
+  private Duration timeLimit = Limits.DEFAULT.time();
 
   @Option(
       names = "--check-memory",
       paramLabel = "256m",
       defaultValue = "256m",
       description = "Memory limit for the search on one object (default: ${DEFAULT-VALUE}).")
-  private MemorySize memory = new MemorySize(Limits.DEFAULT.memoryBytes());
+  private MemorySize memoryLimit = new MemorySize(Limits.DEFAULT.memoryBytes());
 
   /** The values of {@code --nil-reads}. */
   enum NilReadsValue {
@@ -119,7 +119,7 @@ public final class CheckOptions {
     return algorithm;
   }
 
-  public boolean asksKnossos() {
+  public boolean usesKnossos() {
     return algorithm == Algorithm.KNOSSOS || algorithm == Algorithm.BOTH;
   }
 
@@ -129,7 +129,7 @@ public final class CheckOptions {
   }
 
   public Limits limits() {
-    return new Limits(time, memory.bytes());
+    return new Limits(timeLimit, memoryLimit.bytes());
   }
 
   /** Whether a missing completion can make a history invalid, as in aggregate checks. */
@@ -151,10 +151,10 @@ public final class CheckOptions {
       throw new BadArguments("--model-jar needs --model NAME, to select one of its models");
     }
     if (model != null) {
-      Model<?> unused = model(asked(model));
+      Model<?> unused = model(requestedModel(model));
     }
     consistency.validate();
-    if (asksKnossos() && !consistency.property().equals(InstalledExtensions.LINEARIZABLE)) {
+    if (usesKnossos() && !consistency.property().equals(InstalledExtensions.LINEARIZABLE)) {
       throw new BadArguments("Knossos checks linearizability only; drop --checker");
     }
   }
@@ -167,16 +167,16 @@ public final class CheckOptions {
     return modelJar != null || modelProgram != null;
   }
 
-  /** Whether the user asked for another check than the one that the run used. */
+  /** Whether the user requested a different check from the one that the run used. */
   public boolean overridesRun() {
     return model != null || consistency.isSet();
   }
 
   /**
-   * Checkers for a recorded history, one for each model that its operations fit, the most likely
-   * first.
+   * Returns checkers for a recorded history, one for each model that its operations fit, the most
+   * likely first.
    *
-   * @param file for messages
+   * @param file the file's name, for messages
    */
   public List<ChosenChecker> checkersForHistory(String file, Columns columns, JepsenTest test)
       throws BadArguments {
@@ -186,15 +186,15 @@ public final class CheckOptions {
   /**
    * Checkers for a run of Minos itself.
    *
-   * @param own the checker that the run used; its model is the default
+   * @param runChecker the checker that the run used; its model is the default
    */
-  public List<ChosenChecker> checkersForRun(String folder, Columns columns, Checker own)
+  public List<ChosenChecker> checkersForRun(String folder, Columns columns, Checker runChecker)
       throws BadArguments {
-    Optional<String> known =
-        own instanceof Linearizability linear
+    Optional<String> runModel =
+        runChecker instanceof Linearizability linear
             ? Models.named(linear.model().name()).map(Model::name)
             : Optional.empty();
-    return choices(folder, columns, JepsenTest.NONE, known, Linearizability::new);
+    return choices(folder, columns, JepsenTest.NONE, runModel, Linearizability::new);
   }
 
   /** The checker for {@code --follow}, chosen before any operation is known. */
@@ -206,18 +206,19 @@ public final class CheckOptions {
           "--follow needs --model NAME, and checks linearizability only; drop --consistency,"
               + " --checks and --checker");
     }
-    AssumedModel assumed = asked(model);
-    Model<?> objects = model(assumed);
+    AssumedModel assumed = requestedModel(model);
+    Model<?> objectModel = model(assumed);
     return new StreamModel(
-        objects,
-        new ChosenChecker(Linearizability.ofRecorded(objects), assumed, consistency.property()));
+        objectModel,
+        new ChosenChecker(
+            Linearizability.ofRecorded(objectModel), assumed, consistency.property()));
   }
 
   private List<ChosenChecker> choices(
       String file,
       Columns columns,
       JepsenTest test,
-      Optional<String> ofRun,
+      Optional<String> runModel,
       Function<Model<?>, Linearizability> linearizability)
       throws BadArguments {
     if (!consistency.needsModel()) {
@@ -235,16 +236,16 @@ public final class CheckOptions {
               + " time");
     }
     try {
-      if (!overridesRun() && ofRun.isEmpty()) {
-        return choice().inferred(columns, test);
+      if (!overridesRun() && runModel.isEmpty()) {
+        return choice().inferCheckers(columns, test);
       }
       List<ChosenChecker> choices = new ArrayList<>();
-      for (AssumedModel assumed : assumedModels(columns, ofRun)) {
-        Model<?> objects = model(assumed);
-        Checker linear = choice().fastest(linearizability.apply(objects), columns);
+      for (AssumedModel assumed : assumedModels(columns, runModel)) {
+        Model<?> objectModel = model(assumed);
+        Checker linear = choice().fastest(linearizability.apply(objectModel), columns);
         choices.add(
             new ChosenChecker(
-                consistency.checker(objects, linear), assumed, consistency.property()));
+                consistency.checker(objectModel, linear), assumed, consistency.property()));
       }
       return choices;
     } catch (UncheckableHistoryException e) {
@@ -252,20 +253,20 @@ public final class CheckOptions {
     }
   }
 
-  private List<AssumedModel> assumedModels(Columns columns, Optional<String> ofRun)
+  private List<AssumedModel> assumedModels(Columns columns, Optional<String> runModel)
       throws UncheckableHistoryException {
     if (model != null) {
       return List.of(
           hasOwnModel()
-              ? asked(model)
-              : choice().assumed(model, columns, AssumedModel.Source.ASKED));
+              ? requestedModel(model)
+              : choice().assumedModel(model, columns, AssumedModel.Source.ASKED));
     }
-    return ofRun.isPresent()
-        ? List.of(choice().assumed(ofRun.get(), columns, AssumedModel.Source.RUN))
+    return runModel.isPresent()
+        ? List.of(choice().assumedModel(runModel.get(), columns, AssumedModel.Source.RUN))
         : choice().inferredModels(columns);
   }
 
-  private AssumedModel asked(String name) {
+  private AssumedModel requestedModel(String name) {
     return new AssumedModel(name, choice().initialOf(name), AssumedModel.Source.ASKED);
   }
 
@@ -275,10 +276,10 @@ public final class CheckOptions {
           assumed.name(),
           new UserProgram(
               "the model '" + modelProgram + "'",
-              LocalProgram.of(ResolvedRun.words(modelProgram))));
+              LocalProgram.of(ResolvedRun.splitCommand(modelProgram))));
     }
     if (modelJar != null) {
-      BadArguments.unless(assumed.initial() == null, choice().wrongInitial(assumed.name()));
+      BadArguments.unless(assumed.initial() == null, choice().wrongInitialMessage(assumed.name()));
       return UserModelJar.model(modelJar, assumed.name());
     }
     try {

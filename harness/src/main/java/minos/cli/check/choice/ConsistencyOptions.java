@@ -53,16 +53,18 @@ final class ConsistencyOptions {
 
   /** Rejects mistakes before any file is read. */
   void validate() throws BadArguments {
-    if (consistency != null && isStale() && staleness().isEmpty()) {
+    if (consistency != null && isBoundedStaleness() && stalenessCheckerFactory().isEmpty()) {
       throw new BadArguments(
           "--consistency %s: expected a time, such as %s2s, or a number of versions, such as %s3"
               .formatted(
-                  consistency, InstalledExtensions.STALENESS, InstalledExtensions.STALENESS));
+                  consistency,
+                  InstalledExtensions.STALENESS_PREFIX,
+                  InstalledExtensions.STALENESS_PREFIX));
     }
     if (consistency != null && !checksObjects() && isolation().isEmpty()) {
       throw new BadArguments(
           ClosestMatch.unknownMessage(
-              "consistency model", consistency, InstalledExtensions.consistencies().keySet()));
+              "consistency model", consistency, InstalledExtensions.consistencyModels().keySet()));
     }
     for (String check : checks) {
       String name = check.split(":", -1)[0];
@@ -92,8 +94,8 @@ final class ConsistencyOptions {
   /** Whether the check depends on the order of operations of different processes in real time. */
   boolean needsRealTime() {
     String name = consistency == null ? "" : consistency;
-    boolean ofProcesses = name.startsWith("strong-session-");
-    return (!ofProcesses && (name.startsWith("strong-") || name.startsWith("strict-")))
+    boolean isSessionLevel = name.startsWith("strong-session-");
+    return (!isSessionLevel && (name.startsWith("strong-") || name.startsWith("strict-")))
         || (consistency != null && checksObjects());
   }
 
@@ -101,17 +103,19 @@ final class ConsistencyOptions {
     return consistency == null
         || consistency.equals(InstalledExtensions.LINEARIZABLE)
         || consistency.equals(InstalledExtensions.SEQUENTIAL)
-        || isStale();
+        || isBoundedStaleness();
   }
 
-  private boolean isStale() {
-    return consistency != null && consistency.startsWith(InstalledExtensions.STALENESS);
+  private boolean isBoundedStaleness() {
+    return consistency != null && consistency.startsWith(InstalledExtensions.STALENESS_PREFIX);
   }
 
   /** Makes the checker for bounded staleness from the model; empty if the bound is malformed. */
-  private Optional<Function<Model<?>, Checker>> staleness() {
+  private Optional<Function<Model<?>, Checker>> stalenessCheckerFactory() {
     String bound =
-        consistency == null ? "" : consistency.substring(InstalledExtensions.STALENESS.length());
+        consistency == null
+            ? ""
+            : consistency.substring(InstalledExtensions.STALENESS_PREFIX.length());
     if (bound.matches("[0-9]{1,4}")) {
       return Optional.of(model -> BoundedStaleness.byVersions(model, Integer.parseInt(bound)));
     }
@@ -150,13 +154,18 @@ final class ConsistencyOptions {
   }
 
   /**
-   * @param linear the checker to use if the user asked for nothing else
+   * Returns the checker for these options and a model.
+   *
+   * @param linear the checker to use if the user requested no other
    */
   Checker checker(Model<?> model, Checker linear) {
     if (InstalledExtensions.SEQUENTIAL.equals(consistency)) {
       return withChecks(Optional.of(new SequentialConsistency(model)));
     }
-    return withChecks(isStale() ? staleness().map(by -> by.apply(model)) : Optional.of(linear));
+    return withChecks(
+        isBoundedStaleness()
+            ? stalenessCheckerFactory().map(factory -> factory.apply(model))
+            : Optional.of(linear));
   }
 
   private Checker withChecks(Optional<Checker> first) {

@@ -24,7 +24,9 @@ final class UserModelJar {
   private UserModelJar() {}
 
   /**
-   * @throws BadArguments if the jar or the model in it does not exist or cannot be loaded
+   * Loads the named model from a jar.
+   *
+   * @throws BadArguments if the jar or the model does not exist or cannot be loaded
    */
   static Model<?> model(Path jar, String name) throws BadArguments {
     List<Model<?>> models = models(jar);
@@ -40,7 +42,7 @@ final class UserModelJar {
   }
 
   private static List<Model<?>> models(Path jar) throws BadArguments {
-    refuseWithoutServices(jar);
+    requireServicesFile(jar);
     List<Model<?>> models = new ArrayList<>();
     try {
       URL[] urls = {jar.toUri().toURL()};
@@ -60,12 +62,12 @@ final class UserModelJar {
     }
   }
 
-  private static void refuseWithoutServices(Path jar) throws BadArguments {
+  private static void requireServicesFile(Path jar) throws BadArguments {
     if (!Files.isRegularFile(jar)) {
       throw new BadArguments("--model-jar " + jar + ": no such file");
     }
-    try (JarFile open = new JarFile(jar.toFile())) {
-      if (open.getEntry(SERVICES) == null) {
+    try (JarFile jarFile = new JarFile(jar.toFile())) {
+      if (jarFile.getEntry(SERVICES) == null) {
         throw new BadArguments(
             jar
                 + ": has no "

@@ -20,10 +20,10 @@ import minos.results.RunFolder;
 /** An input of {@code minos check}. */
 public sealed interface CheckInput {
   /** The argument {@code -}, and the name that messages use for standard input. */
-  String INPUT = "-";
+  String STDIN_NAME = "-";
 
   /** Matches the names of dbcop's files. */
-  String OF_DBCOP = ".*\\.(bincode|hist)";
+  String DBCOP_FILE_REGEX = ".*\\.(bincode|hist)";
 
   /** The name in messages. */
   String name();
@@ -57,7 +57,7 @@ public sealed interface CheckInput {
 
     @Override
     public String name() {
-      return INPUT;
+      return STDIN_NAME;
     }
   }
 
@@ -65,15 +65,16 @@ public sealed interface CheckInput {
   record RecordedRun(String name) implements CheckInput {}
 
   /**
-   * Resolves an argument; a folder that is not a run stands for all runs and histories below it,
-   * also those of Jepsen.
+   * Resolves an argument. A folder that is not a run expands to all runs and histories below it,
+   * including Jepsen's.
    *
-   * @param leftOut receives a message about files that are not histories by their names
+   * @param skipWarnings receives a warning about files that were skipped because their names do not
+   *     look like histories
    */
-  static List<CheckInput> resolve(String argument, List<String> leftOut)
+  static List<CheckInput> resolve(String argument, List<String> skipWarnings)
       throws FileAccessException {
     Path path = Path.of(argument);
-    if (argument.equals(INPUT)) {
+    if (argument.equals(STDIN_NAME)) {
       return List.of(new StandardInput());
     }
     if (!Files.exists(path) && RunFolder.isAlias(argument)) {
@@ -82,47 +83,48 @@ public sealed interface CheckInput {
     if (!Files.isDirectory(path)) {
       return List.of(new HistoryFile(path));
     }
-    List<CheckInput> found = new ArrayList<>();
-    addAll(path, found, leftOut);
-    return found;
+    List<CheckInput> inputs = new ArrayList<>();
+    addAll(path, inputs, skipWarnings);
+    return inputs;
   }
 
-  private static void addAll(Path folder, List<CheckInput> found, List<String> leftOut)
+  private static void addAll(Path folder, List<CheckInput> inputs, List<String> skipWarnings)
       throws FileAccessException {
     if (isRun(folder)) {
-      found.add(new RecordedRun(folder.toString()));
+      inputs.add(new RecordedRun(folder.toString()));
       return;
     }
-    Optional<Path> ofJepsen = JepsenRunFolder.history(folder);
-    if (ofJepsen.isPresent()) {
-      found.add(new HistoryFile(ofJepsen.get()));
+    Optional<Path> jepsenHistory = JepsenRunFolder.history(folder);
+    if (jepsenHistory.isPresent()) {
+      inputs.add(new HistoryFile(jepsenHistory.get()));
       return;
     }
-    List<Path> clients = FileAccessException.readOrThrow(folder, FilePerClientFolder::parts);
+    List<Path> clients = FileAccessException.readOrThrow(folder, FilePerClientFolder::clientFiles);
     if (!clients.isEmpty()) {
-      found.add(new ClientFiles(folder, clients));
+      inputs.add(new ClientFiles(folder, clients));
       return;
     }
-    List<String> others = new ArrayList<>();
+    List<String> skippedNames = new ArrayList<>();
     for (Path path : FileAccessException.readOrThrow(folder, Folders::children)) {
       // Skips links: results/latest is a run that is found anyway.
       if (Files.isDirectory(path) && !Files.isSymbolicLink(path)) {
-        addAll(path, found, leftOut);
+        addAll(path, inputs, skipWarnings);
       } else if (Files.isRegularFile(path)) {
         String name = path.getFileName().toString();
-        boolean isHistory = HistoryFormat.ofName(name).isPresent() || name.matches(OF_DBCOP);
+        boolean isHistory =
+            HistoryFormat.ofFileName(name).isPresent() || name.matches(DBCOP_FILE_REGEX);
         if (isHistory && !name.equals("results.edn")) {
-          found.add(new HistoryFile(path));
+          inputs.add(new HistoryFile(path));
         } else {
-          others.add(name);
+          skippedNames.add(name);
         }
       }
     }
-    if (!others.isEmpty()) {
-      leftOut.add(
+    if (!skippedNames.isEmpty()) {
+      skipWarnings.add(
           folder
               + ": skipped files whose names do not look like histories: "
-              + String.join(", ", others));
+              + String.join(", ", skippedNames));
     }
   }
 

@@ -32,10 +32,10 @@ public record HistoryChecker(CheckOptions options, Optional<Knossos> knossos) {
   /**
    * A verdict and the time it took.
    *
-   * @param checkerNote names other checkers and their verdicts for reports; empty if only Minos
+   * @param checkerNote names other checkers and their verdicts, for reports; empty if only Minos
    *     checked
-   * @param jepsen the verdict that Jepsen stored beside the history, if it did
-   * @param hints name the options with which the history is valid
+   * @param jepsen the verdict that Jepsen stored beside the history, if any
+   * @param hints suggestions of options that make the history valid
    */
   public record CheckResult(
       Verdict verdict,
@@ -47,27 +47,28 @@ public record HistoryChecker(CheckOptions options, Optional<Knossos> knossos) {
       this(verdict, nanos, checkerNote, Optional.empty(), List.of());
     }
 
-    public CheckResult with(UnaryOperator<Verdict> change) {
+    public CheckResult mapVerdict(UnaryOperator<Verdict> change) {
       return new CheckResult(change.apply(verdict), nanos, checkerNote, jepsen, hints);
     }
 
-    CheckResult withHints(List<String> others) {
-      return new CheckResult(verdict, nanos, checkerNote, jepsen, others);
+    CheckResult withHints(List<String> newHints) {
+      return new CheckResult(verdict, nanos, checkerNote, jepsen, newHints);
     }
 
     /** The verdict with the hints as its first reasons. */
-    public Verdict hinted() {
-      return ViolationHints.withFirst(hints, verdict);
+    public Verdict verdictWithHints() {
+      return ViolationHints.prependReasons(hints, verdict);
     }
 
     /** A copy with Jepsen's verdict, to compare with this one. */
-    public CheckResult beside(Optional<JepsenResults> theirs) {
-      return new CheckResult(verdict, nanos, checkerNote, theirs, hints);
+    public CheckResult withJepsenResults(Optional<JepsenResults> jepsenResults) {
+      return new CheckResult(verdict, nanos, checkerNote, jepsenResults, hints);
     }
 
-    /** What the verdict's line says about other checkers. */
+    /** The notes about other checkers, for the verdict line. */
     public String notes() {
-      return checkerNote + jepsen.map(theirs -> comparison(theirs, verdict.validity())).orElse("");
+      return checkerNote
+          + jepsen.map(jepsenResults -> comparison(jepsenResults, verdict.validity())).orElse("");
     }
   }
 
@@ -93,7 +94,9 @@ public record HistoryChecker(CheckOptions options, Optional<Knossos> knossos) {
     private final List<CheckResult> results = new ArrayList<>();
 
     /**
-     * @param name of the history, for messages
+     * Prepares the checks of a history.
+     *
+     * @param name the history's name, for messages
      */
     public Checks(HistoryChecker checker, String name, Columns columns) {
       this.checker = checker;
@@ -107,12 +110,12 @@ public record HistoryChecker(CheckOptions options, Optional<Knossos> knossos) {
       return results.getLast().verdict();
     }
 
-    /** That of the most likely model, with a part for each object. */
+    /** The verdict for the most likely model, with a part for each object. */
     public Verdict firstVerdict() {
       return results.getFirst().verdict();
     }
 
-    /** Adds the time of all checks to the final verdict. */
+    /** Returns a result with the final verdict and the total time of all checks. */
     public CheckResult resultWith(Verdict verdict) {
       return new CheckResult(
           verdict,
@@ -124,26 +127,28 @@ public record HistoryChecker(CheckOptions options, Optional<Knossos> knossos) {
   private CheckResult check(String name, Columns columns, ChosenChecker choice)
       throws BadArguments {
     return switch (options.algorithm()) {
-      case AUTO, SEARCH -> byMinos(columns, choice.checker());
-      case KNOSSOS -> byKnossos(columns, choice);
-      case BOTH -> combine(name, byMinos(columns, choice.checker()), byKnossos(columns, choice));
+      case AUTO, SEARCH -> checkWithMinos(columns, choice.checker());
+      case KNOSSOS -> checkWithKnossos(columns, choice);
+      case BOTH ->
+          combine(
+              name, checkWithMinos(columns, choice.checker()), checkWithKnossos(columns, choice));
     };
   }
 
   /** Checks a history with Minos alone. */
-  public CheckResult byMinos(Columns columns, Checker checker) {
+  public CheckResult checkWithMinos(Columns columns, Checker checker) {
     TimedCheck.TimedVerdict answer = new TimedCheck(options.limits()).check(columns, checker);
     return new CheckResult(answer.verdict(), answer.nanos(), "");
   }
 
-  private CheckResult byKnossos(Columns columns, ChosenChecker choice) throws BadArguments {
+  private CheckResult checkWithKnossos(Columns columns, ChosenChecker choice) throws BadArguments {
     try {
       TimedCheck.TimedVerdict answer =
           new TimedCheck(options.limits())
               .check(columns, options.forKnossos(choice.model()), knossos.orElseThrow());
       return new CheckResult(answer.verdict(), answer.nanos(), " · Knossos");
     } catch (KnossosMissingException e) {
-      throw KnossosOptions.missing(e);
+      throw KnossosOptions.notInstalledError(e);
     }
   }
 
@@ -155,35 +160,40 @@ public record HistoryChecker(CheckOptions options, Optional<Knossos> knossos) {
     SecondOpinion opinion = new SecondOpinion(minos.verdict(), knossos.verdict());
     String note =
         switch (opinion.comparison()) {
-          case AGREES -> opinion.comparison().words();
+          case AGREES -> opinion.comparison().description();
           case UNDECIDED ->
-              "Minos " + word(minos.verdict()) + ", Knossos " + word(knossos.verdict());
+              "Minos "
+                  + verdictLabel(minos.verdict())
+                  + ", Knossos "
+                  + verdictLabel(knossos.verdict());
           case DIFFERS -> throw new CheckersDisagree(name, opinion);
         };
     return new CheckResult(opinion.combined(), minos.nanos() + knossos.nanos(), " · " + note);
   }
 
-  private static String word(Verdict verdict) {
+  private static String verdictLabel(Verdict verdict) {
     return VerdictLine.verdict(verdict.validity()).toLowerCase(Locale.ROOT);
   }
 
   /** Compares a verdict with that of Jepsen, for the verdict's line. */
-  private static String comparison(JepsenResults theirs, Validity validity) {
+  private static String comparison(JepsenResults jepsenResults, Validity validity) {
     String checkers =
-        theirs.checkers().isEmpty() ? "" : " (" + String.join(", ", theirs.checkers()) + ")";
-    if (VerdictJson.agrees(theirs, validity)) {
+        jepsenResults.checkers().isEmpty()
+            ? ""
+            : " (" + String.join(", ", jepsenResults.checkers()) + ")";
+    if (VerdictJson.agrees(jepsenResults, validity)) {
       return " · Jepsen's results.edn agrees";
     }
-    if (theirs.fields().size() == 1) {
+    if (jepsenResults.fields().size() == 1) {
       return " · Jepsen's results.edn has no checker's result";
     }
-    if (theirs.hasStatelessModel()) {
+    if (jepsenResults.hasStatelessModel()) {
       return " · Jepsen's results.edn is of a model without state, which accepts every history";
     }
-    return theirs.ofWorkload().equalsIgnoreCase(validity.name())
+    return jepsenResults.workloadValidity().equalsIgnoreCase(validity.name())
         ? " · Jepsen's results.edn agrees about the workload, but is "
-            + theirs.validity()
+            + jepsenResults.validity()
             + checkers
-        : " · Jepsen's results.edn differs: " + theirs.validity() + checkers;
+        : " · Jepsen's results.edn differs: " + jepsenResults.validity() + checkers;
   }
 }

@@ -36,10 +36,10 @@ import minos.run.TimedCheck;
  */
 record InitialValueHint(Columns columns, Checker checker, Limits limits) {
   private static final int STEP_PARTS = 3;
-  private static final int NAMED_MAX = 10;
+  private static final int LISTED_REGISTERS_MAX = 10;
 
   /** The anomaly of transactions that read a value that nobody wrote. */
-  private static final String UNWRITTEN = "garbage-read";
+  private static final String GARBAGE_READ_RULE = "garbage-read";
 
   /**
    * A suggestion.
@@ -50,17 +50,23 @@ record InitialValueHint(Columns columns, Checker checker, Limits limits) {
 
   /** The suggestion for a violation, if there is one. */
   Optional<Hint> of(Verdict verdict) {
-    Optional<Hint> ofAll =
+    Optional<Hint> sharedValueHint =
         mostFrequentUnexplained(verdict)
             .or(this::mostFrequentUnwritten)
-            .flatMap(found -> hint(found, verdict));
-    return ofAll.filter(Hint::explainsAll).or(() -> byRegister(verdict)).or(() -> ofAll);
+            .flatMap(found -> tryInitialValue(found, verdict));
+    return sharedValueHint
+        .filter(Hint::explainsAll)
+        .or(() -> perRegisterHint(verdict))
+        .or(() -> sharedValueHint);
   }
 
-  /** Tries for each register the value of its first read, unless a write of it had ended before. */
-  private Optional<Hint> byRegister(Verdict verdict) {
+  /**
+   * Tries the value of each register's first read as its initial value, unless a write to the
+   * register had completed before.
+   */
+  private Optional<Hint> perRegisterHint(Verdict verdict) {
     Map<String, Object> values = new TreeMap<>();
-    Set<String> settled = new HashSet<>();
+    Set<String> seenRegisters = new HashSet<>();
     for (int event = 0; event < columns.events() && hasRegisters(); event++) {
       int operation = columns.event(event) >> 1;
       if (!columns.isOk(operation)) {
@@ -68,16 +74,17 @@ record InitialValueHint(Columns columns, Checker checker, Limits limits) {
       }
       if ((columns.event(event) & 1) == 1) {
         steps(columns.argument(operation), "w")
-            .forEach(write -> settled.add(String.valueOf(write.getFirst())));
+            .forEach(write -> seenRegisters.add(String.valueOf(write.getFirst())));
       } else {
         steps(columns.result(operation), "r")
-            .filter(read -> settled.add(String.valueOf(read.getFirst())) && read.getLast() != null)
+            .filter(read ->
+                seenRegisters.add(String.valueOf(read.getFirst())) && read.getLast() != null)
             .forEach(read -> values.put(String.valueOf(read.getFirst()), read.getLast()));
       }
     }
-    return values.isEmpty() || values.size() > NAMED_MAX
+    return values.isEmpty() || values.size() > LISTED_REGISTERS_MAX
         ? Optional.empty()
-        : hint(values, verdict).filter(Hint::explainsAll);
+        : tryInitialValue(values, verdict).filter(Hint::explainsAll);
   }
 
   private boolean hasRegisters() {
@@ -88,7 +95,7 @@ record InitialValueHint(Columns columns, Checker checker, Limits limits) {
   private static Optional<Object> mostFrequentUnexplained(Verdict verdict) {
     return mostFrequent(
         Verdicts.counterexamples(verdict)
-            .flatMap(example -> unexplained(example.certificate()).stream()));
+            .flatMap(example -> unexplainedValue(example.certificate()).stream()));
   }
 
   /** The value that transactions read most often although none wrote it to that register. */
@@ -128,7 +135,7 @@ record InitialValueHint(Columns columns, Checker checker, Limits limits) {
         .map(Map.Entry::getKey);
   }
 
-  private static Optional<Object> unexplained(Certificate certificate) {
+  private static Optional<Object> unexplainedValue(Certificate certificate) {
     if (certificate instanceof Certificate.Unfounded it) {
       return Optional.ofNullable(it.value());
     }
@@ -138,13 +145,13 @@ record InitialValueHint(Columns columns, Checker checker, Limits limits) {
     return Optional.empty();
   }
 
-  private Optional<Hint> hint(Object value, Verdict before) {
-    Optional<Checker> other = startingWith(checker, value);
+  private Optional<Hint> tryInitialValue(Object value, Verdict before) {
+    Optional<Checker> trialChecker = startingWith(checker, value);
     String text =
         value instanceof Map<?, ?> byName
             ? byName.entrySet().stream().map(String::valueOf).collect(Collectors.joining(","))
             : value.toString();
-    if (other.isEmpty() || !value.equals(CheckerChoice.parse(text, hasRegisters()))) {
+    if (trialChecker.isEmpty() || !value.equals(CheckerChoice.parseInitial(text, hasRegisters()))) {
       return Optional.empty();
     }
     String hint =
@@ -152,7 +159,7 @@ record InitialValueHint(Columns columns, Checker checker, Limits limits) {
             .formatted(
                 OperationFormatter.value(value),
                 text.matches("[\\w.,=-]+") ? text : "'" + text + "'");
-    Verdict trial = new TimedCheck(limits).check(columns, other.get()).verdict();
+    Verdict trial = new TimedCheck(limits).check(columns, trialChecker.get()).verdict();
     return switch (trial.validity()) {
       case VALID ->
           Optional.of(
@@ -177,16 +184,17 @@ record InitialValueHint(Columns columns, Checker checker, Limits limits) {
     if (hasUnwrittenReads(before)) {
       return !hasUnwrittenReads(trial);
     }
-    Map<Object, Long> was = violations(before);
-    Map<Object, Long> is = violations(trial);
-    return !is.equals(was)
-        && is.entrySet().stream()
-            .allMatch(now -> now.getValue() >= was.getOrDefault(now.getKey(), Long.MAX_VALUE));
+    Map<Object, Long> violationsBefore = violations(before);
+    Map<Object, Long> violationsAfter = violations(trial);
+    return !violationsAfter.equals(violationsBefore)
+        && violationsAfter.entrySet().stream()
+            .allMatch(now ->
+                now.getValue() >= violationsBefore.getOrDefault(now.getKey(), Long.MAX_VALUE));
   }
 
   private static boolean hasUnwrittenReads(Verdict verdict) {
     return Verdicts.counterexamples(verdict)
-        .anyMatch(example -> example.certificate().rule().equals(UNWRITTEN));
+        .anyMatch(example -> example.certificate().rule().equals(GARBAGE_READ_RULE));
   }
 
   /** For each invalid object, the index of the operation that no order explains. */
@@ -200,19 +208,21 @@ record InitialValueHint(Columns columns, Checker checker, Limits limits) {
                 Math::min));
   }
 
-  /** The same check of objects that held this value at first; empty if they cannot. */
+  /**
+   * Returns the same checker with the given initial value; empty if it does not support that value.
+   */
   private static Optional<Checker> startingWith(Checker checker, Object value) {
     return switch (checker) {
       case Linearizability one -> startingWith(one.model(), value).map(one::of);
       case IsolationChecker transactions -> Optional.of(transactions.startingWith(value));
-      case FallbackChecker several -> {
+      case FallbackChecker fallback -> {
         List<Checker> others =
-            several.checkers().stream()
+            fallback.checkers().stream()
                 .flatMap(each -> startingWith(each, value).stream())
                 .toList();
-        yield others.size() < several.checkers().size()
+        yield others.size() < fallback.checkers().size()
             ? Optional.empty()
-            : Optional.of(new FallbackChecker(several.name(), others));
+            : Optional.of(new FallbackChecker(fallback.name(), others));
       }
       default -> Optional.empty();
     };

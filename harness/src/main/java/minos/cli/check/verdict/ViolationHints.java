@@ -27,25 +27,29 @@ import minos.recorded.infer.JepsenTest;
 import minos.run.TimedCheck;
 
 /**
- * Names the option that makes a violation disappear, if it rests on something that Minos assumed:
- * the initial value, the meaning of nil, or what the store promises. Each hint is tried first.
+ * Suggests the option that makes a violation disappear, if the violation depends on an assumption
+ * of Minos: the initial value, the meaning of nil, or what the store promises. Each hint is tested
+ * before it is shown.
  */
 public record ViolationHints(
     Columns columns, ChosenChecker choice, JepsenTest test, Limits limits) {
-  private static final Duration PATIENCE = Duration.ofSeconds(5);
+  private static final Duration HINT_TIME_LIMIT = Duration.ofSeconds(5);
 
-  /** The checks that ask less of the same operations than a model does. */
+  /** For each model, the weaker checks that apply to the same operations. */
   private static final Map<String, List<String>> WEAKER_CHECKS =
       Map.of(
           "counter", List.of("counter", "eventual-counter"), "grow-only-set", List.of("set-full"));
 
   /**
-   * @param limits of the first check; the further ones have less time
+   * Caps the time limit for the extra checks.
+   *
+   * @param limits the limits of the original check
    */
   public ViolationHints {
     limits =
         new Limits(
-            limits.time().compareTo(PATIENCE) < 0 ? limits.time() : PATIENCE, limits.memoryBytes());
+            limits.time().compareTo(HINT_TIME_LIMIT) < 0 ? limits.time() : HINT_TIME_LIMIT,
+            limits.memoryBytes());
   }
 
   public CheckResult addTo(CheckResult result) {
@@ -58,14 +62,18 @@ public record ViolationHints(
       List<String> text = Reasons.of(initial.get().text());
       return initial.get().explainsAll()
           ? result.withHints(text)
-          : result.with(verdict -> withFirst(text, verdict));
+          : result.mapVerdict(verdict -> prependReasons(text, verdict));
     }
     return result.withHints(
-        ofNilReads(result.verdict()).or(this::ofCheck).or(this::ofIsolation).stream().toList());
+        nilReadsHint(result.verdict())
+            .or(this::weakerCheckHint)
+            .or(this::weakerIsolationHint)
+            .stream()
+            .toList());
   }
 
-  /** The verdict with some reasons before its own. */
-  static Verdict withFirst(List<String> reasons, Verdict verdict) {
+  /** Returns the verdict with the given reasons prepended. */
+  static Verdict prependReasons(List<String> reasons, Verdict verdict) {
     return new Verdict(
         verdict.validity(),
         verdict.checker(),
@@ -74,12 +82,12 @@ public record ViolationHints(
         verdict.counterexample());
   }
 
-  private Optional<String> ofNilReads(Verdict verdict) {
-    boolean isOfNil =
+  private Optional<String> nilReadsHint(Verdict verdict) {
+    boolean involvesNilRead =
         Verdicts.counterexamples(verdict)
             .flatMap(example -> example.core().stream())
             .anyMatch(read -> read.isOk() && read.completion().orElseThrow().value() == null);
-    if (!isOfNil
+    if (!involvesNilRead
         || choice.model().source() == AssumedModel.Source.RUN
         || !(choice.checker() instanceof Linearizability linear
             && linear.model() instanceof OneValue model)) {
@@ -92,7 +100,7 @@ public record ViolationHints(
                 + " history is then linearizable.");
   }
 
-  private Optional<String> ofCheck() {
+  private Optional<String> weakerCheckHint() {
     String name = choice.model().name();
     List<String> checks =
         switch (choice.model().source()) {
@@ -110,7 +118,7 @@ public record ViolationHints(
   }
 
   /** Jepsen's results do not record the isolation level that a run was tested for. */
-  private Optional<String> ofIsolation() {
+  private Optional<String> weakerIsolationHint() {
     if (!test.passed()
         || choice.model().source() != AssumedModel.Source.OPERATIONS
         || new TransactionSteps(columns).keys() == 0) {

@@ -16,21 +16,22 @@ public record ClockChart(List<ClockOffsets> lines, List<FaultPeriod> faults, Tim
   private static final double BOTTOM = 156;
   private static final double MARGIN = 8;
 
-  /** Readings come once a second; two that are farther apart are not connected. */
+  /** Readings come once a second; readings that are farther apart than this are not connected. */
   private static final long GAP_NANOS = 2_500_000_000L;
 
   private static final double NAME_WIDTH = 18;
 
   /**
-   * Lines with a smaller share of the largest offset get no label, because labels would overlap.
+   * A line that stays below this fraction of the largest offset gets no label, because labels would
+   * overlap.
    */
-  private static final double NAMED_SHARE = 0.1;
+  private static final double LABEL_THRESHOLD = 0.1;
 
   public void draw(MarkupWriter markup) {
-    double max = Math.max(1, highest());
+    double max = Math.max(1, maxOffsetMillis());
     Svg.open(markup, BOTTOM + 20, "Clock offset of each node over time");
-    ChartFrame.bands(markup, axis, clockFaults(), TOP - 14, BOTTOM);
-    ChartFrame.axis(markup, axis, TOP, BOTTOM);
+    ChartFrame.drawBands(markup, axis, clockFaults(), TOP - 14, BOTTOM);
+    ChartFrame.drawAxis(markup, axis, TOP, BOTTOM);
     markup.open("g", "class", "axis");
     for (double share : new double[] {-1, 0, 1}) {
       Svg.gridLine(markup, y(share * max, max), label(share * max, max));
@@ -46,7 +47,7 @@ public record ClockChart(List<ClockOffsets> lines, List<FaultPeriod> faults, Tim
     return faults.stream().filter(fault -> fault.family().equals("clock")).toList();
   }
 
-  private double highest() {
+  private double maxOffsetMillis() {
     return lines.stream()
         .flatMap(line -> line.readings().stream())
         .mapToDouble(reading -> Math.abs(reading.millis()))
@@ -72,25 +73,25 @@ public record ClockChart(List<ClockOffsets> lines, List<FaultPeriod> faults, Tim
   private void line(MarkupWriter markup, ClockOffsets line, int number, double max) {
     StringBuilder path = new StringBuilder();
     Reading farthest = line.readings().getFirst();
-    Reading before = null;
+    Reading previous = null;
     for (Reading reading : line.readings()) {
-      boolean joined = before != null && reading.nanos() - before.nanos() <= GAP_NANOS;
+      boolean joined = previous != null && reading.nanos() - previous.nanos() <= GAP_NANOS;
       double y = y(reading.millis(), max);
       path.append(joined ? "L" : "M")
           .append(String.format(Locale.ROOT, "%.1f %.1f", axis.x(reading.nanos()), y));
       farthest = Math.abs(reading.millis()) > Math.abs(farthest.millis()) ? reading : farthest;
-      before = reading;
+      previous = reading;
     }
-    String look = "clock c" + number % 6;
+    String cssClass = "clock c" + number % 6;
     markup.open("g");
     markup.leaf("title", line.node() + ": at most " + label(farthest.millis(), max));
-    markup.empty("path", "class", look, "d", path);
+    markup.empty("path", "class", cssClass, "d", path);
     for (Reading reading : line.readings()) {
       double x = axis.x(reading.nanos());
       markup.empty(
-          "circle", "class", look + " dot", "cx", x, "cy", y(reading.millis(), max), "r", 2);
+          "circle", "class", cssClass + " dot", "cx", x, "cy", y(reading.millis(), max), "r", 2);
     }
-    if (Math.abs(farthest.millis()) > NAMED_SHARE * max) {
+    if (Math.abs(farthest.millis()) > LABEL_THRESHOLD * max) {
       double x = Math.min(axis.x(farthest.nanos()) + 5, ChartFrame.RIGHT - NAME_WIDTH);
       markup.leaf("text", line.node(), "x", x, "y", y(farthest.millis(), max) + 4);
     }

@@ -20,13 +20,13 @@ record LatencyChart(List<OperationSpan> spans, TimeAxis axis, double top, double
   private static final int DOTS_MAX = 5_000;
   private static final int COLUMNS = 320;
   private static final int ROWS = 60;
-  private static final int RARE_MAX = 1_000;
+  private static final int RARE_OUTCOME_MAX = 1_000;
 
   /**
-   * A frequent outcome other than ok is drawn in a cell only if more than one in this many
-   * operations there has it.
+   * A frequent non-ok outcome is drawn in a cell only if its share of the cell's operations exceeds
+   * 1 divided by this number.
    */
-  private static final int MUCH_SHARES = 4;
+  private static final int SHARE_DIVISOR = 4;
 
   void draw(MarkupWriter markup) {
     List<OperationSpan> answered = spans.stream().filter(span -> span.latency() >= 0).toList();
@@ -34,9 +34,10 @@ record LatencyChart(List<OperationSpan> spans, TimeAxis axis, double top, double
     scale.draw(markup);
     boolean binned = answered.size() > DOTS_MAX;
     Map<Op.Type, StringBuilder> paths = binned ? cells(answered, scale) : dots(answered, scale);
-    String look = binned ? "cells " : "dots ";
+    String cssClass = binned ? "cells " : "dots ";
     paths.forEach((outcome, path) ->
-        markup.empty("path", "class", look + outcome.name().toLowerCase(Locale.ROOT), "d", path));
+        markup.empty(
+            "path", "class", cssClass + outcome.name().toLowerCase(Locale.ROOT), "d", path));
   }
 
   /**
@@ -70,30 +71,31 @@ record LatencyChart(List<OperationSpan> spans, TimeAxis axis, double top, double
     Map<Op.Type, int[][]> grids = new EnumMap<>(Op.Type.class);
     double width = (ChartFrame.RIGHT - ChartFrame.LEFT) / COLUMNS;
     double height = (bottom - top) / ROWS;
-    int[][] all = new int[COLUMNS][ROWS];
+    int[][] totals = new int[COLUMNS][ROWS];
     for (OperationSpan span : answered) {
       int column = (int) ((axis.x(span.from()) - ChartFrame.LEFT) / width);
       int row = (int) ((scale.y(span.latency()) - top) / height);
       int[][] grid = grids.computeIfAbsent(span.outcome(), outcome -> new int[COLUMNS][ROWS]);
       grid[Math.clamp(column, 0, COLUMNS - 1)][Math.clamp(row, 0, ROWS - 1)]++;
-      all[Math.clamp(column, 0, COLUMNS - 1)][Math.clamp(row, 0, ROWS - 1)]++;
+      totals[Math.clamp(column, 0, COLUMNS - 1)][Math.clamp(row, 0, ROWS - 1)]++;
     }
     Map<Op.Type, StringBuilder> paths = new EnumMap<>(Op.Type.class);
     grids.forEach((outcome, grid) -> {
       long count = answered.stream().filter(span -> span.outcome() == outcome).count();
-      int sharesMax = outcome == Op.Type.OK || count <= RARE_MAX ? Integer.MAX_VALUE : MUCH_SHARES;
-      paths.put(outcome, cellPath(grid, all, sharesMax, width, height));
+      int shareDivisor =
+          outcome == Op.Type.OK || count <= RARE_OUTCOME_MAX ? Integer.MAX_VALUE : SHARE_DIVISOR;
+      paths.put(outcome, cellPath(grid, totals, shareDivisor, width, height));
     });
     return paths;
   }
 
   private StringBuilder cellPath(
-      int[][] grid, int[][] all, int sharesMax, double width, double height) {
+      int[][] grid, int[][] totals, int shareDivisor, double width, double height) {
     StringBuilder path = new StringBuilder();
     for (int column = 0; column < COLUMNS; column++) {
       for (int row = 0; row < ROWS; row++) {
         int count = grid[column][row];
-        if (count > 0 && all[column][row] / count < sharesMax) {
+        if (count > 0 && totals[column][row] / count < shareDivisor) {
           double x = ChartFrame.LEFT + column * width;
           double y = top + (row + 0.5) * height;
           path.append(String.format(Locale.ROOT, "M%.1f %.1fh%.1f", x, y, width));
@@ -104,26 +106,27 @@ record LatencyChart(List<OperationSpan> spans, TimeAxis axis, double top, double
   }
 
   /** A logarithmic scale in powers of ten, from the lowest latency to the highest. */
-  private record Scale(int lowest, int highest, double top, double bottom) {
+  private record Scale(int minExponent, int maxExponent, double top, double bottom) {
     static Scale of(List<OperationSpan> answered, double top, double bottom) {
       long min = answered.stream().mapToLong(OperationSpan::latency).min().orElse(1_000_000);
       long max = answered.stream().mapToLong(OperationSpan::latency).max().orElse(1_000_000);
-      int lowest = (int) Math.floor(Math.log10((double) Math.max(1, min)));
+      int minExponent = (int) Math.floor(Math.log10((double) Math.max(1, min)));
       return new Scale(
-          lowest,
-          Math.max(lowest + 1, (int) Math.ceil(Math.log10((double) Math.max(1, max)))),
+          minExponent,
+          Math.max(minExponent + 1, (int) Math.ceil(Math.log10((double) Math.max(1, max)))),
           top,
           bottom);
     }
 
     double y(long latency) {
-      double share = (Math.log10((double) Math.max(1, latency)) - lowest) / (highest - lowest);
+      double share =
+          (Math.log10((double) Math.max(1, latency)) - minExponent) / (maxExponent - minExponent);
       return bottom - Math.clamp(share, 0, 1) * (bottom - top);
     }
 
     void draw(MarkupWriter markup) {
       markup.open("g", "class", "axis");
-      for (int power = lowest; power <= highest; power++) {
+      for (int power = minExponent; power <= maxExponent; power++) {
         long latency = (long) Math.pow(10, power);
         Svg.gridLine(markup, y(latency), Durations.readable(latency).replaceAll("\\.0+ ", " "));
       }

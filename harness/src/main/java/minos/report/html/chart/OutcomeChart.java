@@ -18,30 +18,32 @@ import minos.report.picture.TimeAxis;
  */
 record OutcomeChart(List<OperationSpan> spans, TimeAxis axis, double top, double bottom) {
   private static final int COLUMNS = 256;
-  private static final double SEEN_MIN = 2.5;
-  private static final List<Op.Type> FROM_BELOW = List.of(Op.Type.OK, Op.Type.FAIL, Op.Type.INFO);
+  private static final double BAR_HEIGHT_MIN = 2.5;
+  private static final List<Op.Type> STACKING_ORDER =
+      List.of(Op.Type.OK, Op.Type.FAIL, Op.Type.INFO);
 
   void draw(MarkupWriter markup) {
     double columnNanos = Math.max(1, (axis.to() - axis.from()) / (double) COLUMNS);
     Map<Op.Type, int[]> counts = counts(columnNanos);
     int[] sums = new int[COLUMNS];
     counts.values().forEach(some -> Arrays.setAll(sums, i -> sums[i] + some[i]));
-    int most = Math.max(1, Arrays.stream(sums).max().orElse(1));
-    scale(markup, most * 1e9 / columnNanos);
+    int maxCount = Math.max(1, Arrays.stream(sums).max().orElse(1));
+    drawScale(markup, maxCount * 1e9 / columnNanos);
     double[] stacked = new double[COLUMNS];
-    for (Op.Type outcome : FROM_BELOW) {
-      int[] ofOutcome = counts.getOrDefault(outcome, new int[COLUMNS]);
+    for (Op.Type outcome : STACKING_ORDER) {
+      int[] outcomeCounts = counts.getOrDefault(outcome, new int[COLUMNS]);
       StringBuilder path = new StringBuilder();
       for (int i = 0; i < COLUMNS; i++) {
-        if (ofOutcome[i] > 0) {
-          double height = Math.max(SEEN_MIN, (bottom - top) * 0.94 * ofOutcome[i] / most);
+        if (outcomeCounts[i] > 0) {
+          double height =
+              Math.max(BAR_HEIGHT_MIN, (bottom - top) * 0.94 * outcomeCounts[i] / maxCount);
           path.append(column(i, stacked[i], height));
           stacked[i] += height;
         }
       }
       if (!path.isEmpty()) {
-        String look = "columns " + outcome.name().toLowerCase(Locale.ROOT);
-        markup.empty("path", "class", look, "d", path);
+        String cssClass = "columns " + outcome.name().toLowerCase(Locale.ROOT);
+        markup.empty("path", "class", cssClass, "d", path);
       }
     }
   }
@@ -58,15 +60,15 @@ record OutcomeChart(List<OperationSpan> spans, TimeAxis axis, double top, double
     return counts;
   }
 
-  private String column(int number, double above, double height) {
+  private String column(int number, double baseHeight, double height) {
     double width = (ChartFrame.RIGHT - ChartFrame.LEFT) / COLUMNS;
     double x = ChartFrame.LEFT + number * width;
-    double y = bottom - above;
+    double y = bottom - baseHeight;
     return String.format(
         Locale.ROOT, "M%.1f %.1fv%.1fh%.1fv%.1fz", x, y, -height, width - 0.6, height);
   }
 
-  private void scale(MarkupWriter markup, double perSecond) {
+  private void drawScale(MarkupWriter markup, double perSecond) {
     markup.open("g", "class", "axis");
     for (double share : new double[] {0, 0.5, 1}) {
       double y = bottom - share * (bottom - top) * 0.94;

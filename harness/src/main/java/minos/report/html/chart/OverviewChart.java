@@ -23,8 +23,8 @@ public final class OverviewChart {
         "Latency and outcome of all operations over the whole run",
         "id",
         "whole");
-    ChartFrame.bands(markup, axis, timeline.faultPeriods(), 2, BOTTOM);
-    ChartFrame.axis(markup, axis, TOP, BOTTOM);
+    ChartFrame.drawBands(markup, axis, timeline.faultPeriods(), 2, BOTTOM);
+    ChartFrame.drawAxis(markup, axis, TOP, BOTTOM);
     new LatencyChart(timeline.spans(), axis, TOP, LATENCY_BOTTOM).draw(markup);
     new OutcomeChart(timeline.spans(), axis, OUTCOME_TOP, BOTTOM).draw(markup);
     timeline

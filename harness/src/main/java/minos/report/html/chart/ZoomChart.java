@@ -28,14 +28,14 @@ import minos.report.run.NodeStates;
 import minos.report.run.Timeline;
 
 /**
- * Draws node states, faults and the operations of each client on one object. The page also holds
- * what lies near the visible part, with times in microseconds, so that its script can zoom and
+ * Draws node states, faults and the operations of each client on one object. The page also contains
+ * the data near the visible window, with times in microseconds, so that its script can zoom and
  * scroll.
  */
 public final class ZoomChart {
   /**
-   * The maximum number of operations in the page, the nearest to the visible part; each takes about
-   * 250 bytes.
+   * The maximum number of operations in the page; those nearest to the visible window are kept.
+   * Each takes about 250 bytes.
    */
   private static final int OPS_MAX = 2_000;
 
@@ -44,7 +44,7 @@ public final class ZoomChart {
   private static final double NODE_HEIGHT = 13;
   private static final double LANE_HEIGHT = 22;
 
-  private static final int BESIDE_MAX = 24;
+  private static final int SIDE_LABEL_CHARS = 24;
 
   private final Timeline timeline;
   private final MarkupWriter markup;
@@ -55,14 +55,16 @@ public final class ZoomChart {
   private final Map<Integer, Integer> processes = new HashMap<>();
 
   private final LabelSpace labels = new LabelSpace();
-  private final List<OperationSpan> drawn;
-  private final int ofKey;
+  private final List<OperationSpan> drawnSpans;
+  private final int operationsOnKey;
   private final List<Integer> faultRows;
   private final double nodesTop;
   private final double lanesTop;
   private final double bottom;
 
-  /** Faults overlap, so the label of each begins where the one before ends. */
+  /**
+   * Where the last fault label ends. Faults overlap, so the next label starts no earlier than this.
+   */
   private double faultLabelsEnd;
 
   public ZoomChart(Timeline timeline, MarkupWriter markup) {
@@ -71,7 +73,7 @@ public final class ZoomChart {
     ZoomWindow window = ZoomWindow.of(timeline);
     axis = TimeAxis.whole(window.from(), window.to());
     List<OperationSpan> spans = timeline.spansOf(window.key(timeline));
-    ofKey = spans.size();
+    operationsOnKey = spans.size();
     List<OperationSpan> near = nearest(spans, window);
     TreeSet<Integer> clients =
         near.stream()
@@ -81,12 +83,12 @@ public final class ZoomChart {
             .collect(Collectors.toCollection(TreeSet::new));
     clients.forEach(client -> lanes.put(client, lanes.size()));
     near.forEach(span -> processes.putIfAbsent(client(span), span.process()));
-    drawn =
+    drawnSpans =
         near.stream()
             .filter(span -> clients.contains(client(span)))
             .sorted(Comparator.comparingInt(this::layer).thenComparingLong(OperationSpan::from))
             .toList();
-    faultRows = ChartFrame.rows(timeline.faultPeriods());
+    faultRows = ChartFrame.stripRows(timeline.faultPeriods());
     nodesTop =
         LABEL_HEIGHT + (faultRows.isEmpty() ? 0 : ChartFrame.STRIPS_MAX * ChartFrame.STRIP_HEIGHT);
     lanesTop = nodesTop + timeline.nodes().size() * NODE_HEIGHT + 8;
@@ -100,7 +102,7 @@ public final class ZoomChart {
   private List<OperationSpan> nearest(List<OperationSpan> spans, ZoomWindow window) {
     Set<Long> core =
         timeline.contradiction().stream()
-            .flatMap(found -> found.core().stream())
+            .flatMap(contradiction -> contradiction.core().stream())
             .map(OperationSpan::index)
             .collect(Collectors.toSet());
     return spans.stream()
@@ -136,22 +138,22 @@ public final class ZoomChart {
         "Operations by client over time, with faults and node states; the log and the tables have"
             + " the same data",
         attributes.toArray());
-    ChartFrame.clip(markup, bottom);
-    ChartFrame.axis(markup, axis, nodesTop, bottom);
+    ChartFrame.defineClipPath(markup, bottom);
+    ChartFrame.drawAxis(markup, axis, nodesTop, bottom);
     markup.open("g", "clip-path", "url(#plot)");
-    IntStream.range(0, timeline.faultPeriods().size()).forEach(this::band);
-    nodes();
-    drawn.stream().filter(span -> layer(span) > 0).forEach(this::keepClear);
-    drawn.forEach(this::operation);
+    IntStream.range(0, timeline.faultPeriods().size()).forEach(this::drawFault);
+    drawNodeStates();
+    drawnSpans.stream().filter(span -> layer(span) > 0).forEach(this::reserveBarSpace);
+    drawnSpans.forEach(this::operation);
     markup.close();
-    names();
+    drawLaneNames();
     markup.close().close();
     Html.note(markup, caption());
   }
 
-  private void band(int number) {
+  private void drawFault(int number) {
     FaultPeriod fault = timeline.faultPeriods().get(number);
-    item(ChartFrame.look(fault, faultRows), fault.from(), fault.to(), fault.label());
+    openGroup(ChartFrame.cssClass(fault, faultRows), fault.from(), fault.to(), fault.label());
     markup.leaf("title", fault.label());
     if (faultRows.isEmpty()) {
       bar(fault.from(), fault.to(), 0, bottom);
@@ -160,28 +162,28 @@ public final class ZoomChart {
       bar(fault.from(), fault.to(), top, ChartFrame.STRIP_HEIGHT - 1);
     }
     double left = Math.max(axis.x(fault.from()), faultLabelsEnd);
-    String label = BarLabel.ofFault(fault.label(), room(left, fault.to()));
-    if (shows(fault.from(), fault.to()) && !label.isEmpty()) {
+    String label = BarLabel.ofFault(fault.label(), fittingCharacters(left, fault.to()));
+    if (isVisible(fault.from(), fault.to()) && !label.isEmpty()) {
       markup.leaf("text", label, "x", left + 4, "y", 10);
       faultLabelsEnd = left + 4 + label.length() * CHARACTER_WIDTH;
     }
     markup.close();
   }
 
-  private void nodes() {
+  private void drawNodeStates() {
     for (int i = 0; i < timeline.nodes().size(); i++) {
       double top = nodesTop + i * NODE_HEIGHT;
       double middle = top + NODE_HEIGHT / 2 - 0.5;
       Svg.line(markup, ChartFrame.LEFT, middle, ChartFrame.RIGHT, middle, "class", "node");
       for (NodeStates.StatePeriod period : timeline.nodes().get(i).periods()) {
-        item(
+        openGroup(
             "node " + period.state().name().toLowerCase(Locale.ROOT),
             period.from(),
             period.to(),
             "");
         markup.leaf(
             "title",
-            period.words() + ", " + seconds(period.from()) + " to " + seconds(period.to()));
+            period.description() + ", " + seconds(period.from()) + " to " + seconds(period.to()));
         bar(period.from(), period.to(), top + 1, NODE_HEIGHT - 3);
         markup.close();
       }
@@ -191,8 +193,8 @@ public final class ZoomChart {
   private void operation(OperationSpan span) {
     int lane = lane(span);
     double top = lanesTop + lane * LANE_HEIGHT + 2;
-    String look = look(span);
-    item(look, span.from(), span.waitedUntil(), ContradictionChart.label(span));
+    String cssClass = cssClass(span);
+    openGroup(cssClass, span.from(), span.waitedUntil(), ContradictionChart.label(span));
     markup.leaf("title", ContradictionChart.title(span));
     bar(span.from(), span.waitedUntil(), top, LANE_HEIGHT - 5);
     label(span, lane, top + LANE_HEIGHT - 9.5);
@@ -204,50 +206,50 @@ public final class ZoomChart {
    * no order gets its label first.
    */
   private int layer(OperationSpan span) {
-    String look = look(span);
-    return look.endsWith(" refused") ? 1 : look.endsWith(" core") ? 2 : 0;
+    String cssClass = cssClass(span);
+    return cssClass.endsWith(" refused") ? 1 : cssClass.endsWith(" core") ? 2 : 0;
   }
 
-  private void keepClear(OperationSpan span) {
-    if (shows(span.from(), span.waitedUntil())) {
-      labels.block(lane(span), axis.x(span.from()), axis.x(span.waitedUntil()));
+  private void reserveBarSpace(OperationSpan span) {
+    if (isVisible(span.from(), span.waitedUntil())) {
+      labels.reserve(lane(span), axis.x(span.from()), axis.x(span.waitedUntil()));
     }
   }
 
-  private String look(OperationSpan span) {
+  private String cssClass(OperationSpan span) {
     String outcome = "op " + span.outcome().name().toLowerCase(Locale.ROOT);
     if (timeline.contradiction().isEmpty()) {
       return outcome;
     }
-    Contradiction found = timeline.contradiction().get();
-    boolean refused = found.refused() == span.index();
-    boolean core = found.core().stream().anyMatch(one -> one.index() == span.index());
+    Contradiction contradiction = timeline.contradiction().get();
+    boolean refused = contradiction.refusedIndex() == span.index();
+    boolean core = contradiction.core().stream().anyMatch(one -> one.index() == span.index());
     return refused ? outcome + " core refused" : core ? outcome + " core" : outcome + " dim";
   }
 
   /** Opens a group that the page's script can move; {@code data-b} is missing if it has no end. */
-  private void item(String look, long from, long to, String label) {
-    List<Object> attributes = new ArrayList<>(List.of("class", look, "data-a", from / 1_000));
+  private void openGroup(String cssClass, long from, long to, String label) {
+    List<Object> attributes = new ArrayList<>(List.of("class", cssClass, "data-a", from / 1_000));
     if (to != Long.MAX_VALUE) {
       attributes.addAll(List.of("data-b", Math.max(from, to) / 1_000));
     }
     if (!label.isEmpty()) {
       attributes.addAll(List.of("data-l", label));
     }
-    if (!shows(from, to)) {
+    if (!isVisible(from, to)) {
       attributes.addAll(List.of("style", "display:none"));
     }
     markup.open("g", attributes.toArray());
   }
 
-  private boolean shows(long from, long to) {
+  private boolean isVisible(long from, long to) {
     return from <= axis.to() && to >= axis.from();
   }
 
   private void bar(long from, long to, double top, double height) {
     double left = from < axis.from() ? ChartFrame.LEFT - 4 : axis.x(from);
     double right = to > axis.to() ? ChartFrame.RIGHT + 4 : axis.x(to);
-    if (shows(from, to)) {
+    if (isVisible(from, to)) {
       Svg.rect(markup, left, top, Math.max(2, right - left), height);
     } else {
       markup.empty("rect", "y", top, "height", height);
@@ -255,35 +257,36 @@ public final class ZoomChart {
   }
 
   /**
-   * Labels an operation inside its bar; if there is no room, labels only those of the
-   * contradiction, beside the bar.
+   * Labels an operation inside its bar. If the label does not fit, only operations of the
+   * contradiction get one, beside the bar.
    */
   private void label(OperationSpan span, int lane, double y) {
-    if (!shows(span.from(), span.waitedUntil())) {
+    if (!isVisible(span.from(), span.waitedUntil())) {
       return;
     }
     String label = ContradictionChart.label(span);
-    String inside = BarLabel.ofOperation(label, room(axis.x(span.from()), span.waitedUntil()));
+    String inside =
+        BarLabel.ofOperation(label, fittingCharacters(axis.x(span.from()), span.waitedUntil()));
     double left = axis.x(span.from());
     if (!inside.isEmpty()) {
       markup.leaf("text", inside, "x", left + 4, "y", y);
     } else if (layer(span) > 0) {
-      String beside = BarLabel.ofOperation(label, BESIDE_MAX);
+      String beside = BarLabel.ofOperation(label, SIDE_LABEL_CHARS);
       double width = beside.length() * CHARACTER_WIDTH;
       double right = axis.x(span.waitedUntil()) + 6;
       double x = right + width > ChartFrame.RIGHT ? left - 6 - width : right;
-      if (labels.take(lane, x, x + width)) {
+      if (labels.tryReserve(lane, x, x + width)) {
         markup.leaf("text", beside, "x", x, "y", y, "class", "over");
       }
     }
   }
 
   /** How many characters fit into the visible part of a bar. */
-  private int room(double left, long to) {
+  private int fittingCharacters(double left, long to) {
     return (int) ((axis.x(to) - left - 8) / CHARACTER_WIDTH);
   }
 
-  private void names() {
+  private void drawLaneNames() {
     for (int i = 0; i < timeline.nodes().size(); i++) {
       name(timeline.nodes().get(i).node(), nodesTop + i * NODE_HEIGHT + NODE_HEIGHT / 2 + 3.5);
     }
@@ -299,10 +302,10 @@ public final class ZoomChart {
 
   private String caption() {
     String drawnOps =
-        drawn.size() < ofKey
+        drawnSpans.size() < operationsOnKey
             ? "This page holds the nearest %,d of %,d operations on this object; the history has all"
-                .formatted(drawn.size(), ofKey)
-            : "This page holds all %,d operations on this object".formatted(ofKey);
+                .formatted(drawnSpans.size(), operationsOnKey)
+            : "This page holds all %,d operations on this object".formatted(operationsOnKey);
     return drawnOps
         + ". Filled: ok. Hatched (?): unknown, drawn"
         + " while the client waited; it may take effect later. Dashed outline (✗): fail."

@@ -17,25 +17,25 @@ import org.jspecify.annotations.Nullable;
 /**
  * The part of the run that {@link ZoomChart} shows first.
  *
- * @param from nanoseconds since the run began
- * @param to after it
+ * @param from the start, in nanoseconds since the run began
+ * @param to the end, on the same clock
  */
 public record ZoomWindow(long from, long to) {
-  private static final int FIRST_SHOWN = 24;
-  private static final long AROUND_MIN = 20_000_000;
-  private static final long AROUND_MAX = 2_000_000_000;
+  private static final int FIRST_OPERATIONS = 24;
+  private static final long MARGIN_MIN_NANOS = 20_000_000;
+  private static final long MARGIN_MAX_NANOS = 2_000_000_000;
 
   /** Time to show before a fault was healed, and after the store had recovered from it. */
-  private static final long AROUND_RECOVERY = 500_000_000;
+  private static final long RECOVERY_MARGIN_NANOS = 500_000_000;
 
-  /** Whether the part shows what was wrong with the run; if nothing was, it is only an example. */
+  /** Whether the window shows a failure; otherwise it is only a sample of the run. */
   public static boolean isAtFailure(Timeline timeline) {
     return timeline.contradiction().isPresent() || timeline.failingSince().isPresent();
   }
 
   /**
-   * Selects the time around the contradiction, or that in which the store began to fail; without
-   * either, the slowest recovery from a fault; without a fault, the first operations.
+   * Selects the first of these that exists: the contradiction, the time when the store began to
+   * fail, the slowest recovery from a fault, the first operations.
    */
   public static ZoomWindow of(Timeline timeline) {
     if (timeline.contradiction().isPresent()) {
@@ -44,7 +44,7 @@ public record ZoomWindow(long from, long to) {
     }
     OptionalLong failure = timeline.failingSince();
     if (failure.isPresent()) {
-      return around(failure.getAsLong(), failure.getAsLong() + AROUND_MAX, timeline.end());
+      return around(failure.getAsLong(), failure.getAsLong() + MARGIN_MAX_NANOS, timeline.end());
     }
     return slowestRecovery(timeline).orElseGet(() -> firstOperations(timeline));
   }
@@ -57,27 +57,27 @@ public record ZoomWindow(long from, long to) {
         .max(Comparator.comparingLong(recoveryNanos))
         .map(fault ->
             around(
-                fault.to() - AROUND_RECOVERY,
-                fault.to() + recoveryNanos.applyAsLong(fault) + AROUND_RECOVERY,
+                fault.to() - RECOVERY_MARGIN_NANOS,
+                fault.to() + recoveryNanos.applyAsLong(fault) + RECOVERY_MARGIN_NANOS,
                 timeline.end()));
   }
 
   private static ZoomWindow firstOperations(Timeline timeline) {
-    Object key = timeline.spans().isEmpty() ? null : timeline.spans().getFirst().invoked().key();
-    List<OperationSpan> first = timeline.spansOf(key).stream().limit(FIRST_SHOWN).toList();
+    Object key = timeline.spans().isEmpty() ? null : timeline.spans().getFirst().invocation().key();
+    List<OperationSpan> first = timeline.spansOf(key).stream().limit(FIRST_OPERATIONS).toList();
     long last = first.stream().mapToLong(OperationSpan::lastKnownTime).max().orElse(timeline.end());
     return new ZoomWindow(0, Math.clamp(last, 1_000_000, Math.max(1_000_000, timeline.end())));
   }
 
   private static ZoomWindow around(long from, long to, long end) {
-    long margin = Math.clamp((to - from) / 2, AROUND_MIN, AROUND_MAX);
+    long margin = Math.clamp((to - from) / 2, MARGIN_MIN_NANOS, MARGIN_MAX_NANOS);
     long begin = Math.max(0, from - margin);
-    return new ZoomWindow(begin, Math.max(begin + AROUND_MIN, Math.min(end, to + margin)));
+    return new ZoomWindow(begin, Math.max(begin + MARGIN_MIN_NANOS, Math.min(end, to + margin)));
   }
 
   /**
-   * The key of the object to show: that of the contradiction, else the one with the most operations
-   * in this part, or nearest to it. A workload may use each key only for a moment.
+   * Returns the key to show: the contradiction's key, or else the key with the most operations in
+   * or nearest to this window. A workload may use each key only briefly.
    *
    * @return null if there is only one object
    */
@@ -89,7 +89,8 @@ public record ZoomWindow(long from, long to) {
     Map<Optional<Object>, Integer> counts = new LinkedHashMap<>();
     timeline.spans().stream()
         .filter(span -> distance(span) == nearest)
-        .forEach(span -> counts.merge(Optional.ofNullable(span.invoked().key()), 1, Integer::sum));
+        .forEach(
+            span -> counts.merge(Optional.ofNullable(span.invocation().key()), 1, Integer::sum));
     return counts.entrySet().stream()
         .max(Map.Entry.comparingByValue())
         .flatMap(Map.Entry::getKey)
@@ -98,7 +99,7 @@ public record ZoomWindow(long from, long to) {
 
   /** The time between an operation and this part, in nanoseconds; 0 if they overlap. */
   long distance(OperationSpan span) {
-    long waited = span.lastKnownTime();
-    return span.from() > to ? span.from() - to : Math.max(0, from - waited);
+    long spanEnd = span.lastKnownTime();
+    return span.from() > to ? span.from() - to : Math.max(0, from - spanEnd);
   }
 }

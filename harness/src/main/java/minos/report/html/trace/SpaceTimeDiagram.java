@@ -32,14 +32,17 @@ final class SpaceTimeDiagram {
   private static final double RIGHT = 64;
 
   private static final double TOP = 22;
-  private static final double BAR = 9;
+  private static final double BAR_WIDTH = 9;
 
   private static final double CHARACTER_WIDTH = 5.3;
 
-  /** The arrow of a lost message ends after this share of its way, so that it reaches no lane. */
-  private static final double WAY_OF_LOST = 0.9;
+  /**
+   * The arrow of a lost message covers only this fraction of the distance, so that it stops short
+   * of the lane.
+   */
+  private static final double LOST_ARROW_FRACTION = 0.9;
 
-  private final TraceExcerpt part;
+  private final TraceExcerpt excerpt;
   private final TraceFocus focus;
   private final List<String> types;
   private final MarkupWriter markup;
@@ -49,19 +52,21 @@ final class SpaceTimeDiagram {
   private final TraceLayout axis;
 
   /**
-   * @param types of messages; the i-th has the style class {@code t<i>}
+   * Lays out the diagram.
+   *
+   * @param types the message types; the i-th has the CSS class {@code t<i>}
    */
   SpaceTimeDiagram(
       RunTrace trace,
-      TraceExcerpt part,
+      TraceExcerpt excerpt,
       TraceFocus focus,
       List<String> types,
       MarkupWriter markup) {
-    this.part = part;
+    this.excerpt = excerpt;
     this.focus = focus;
     this.types = types;
     this.markup = markup;
-    lanes = TraceLanes.of(part, LEFT);
+    lanes = TraceLanes.of(excerpt, LEFT);
     faults = trace.faults().stream().map(fault -> FaultPeriod.of(fault, trace.end())).toList();
     states =
         NodeStates.of(
@@ -71,9 +76,9 @@ final class SpaceTimeDiagram {
                 OperationSpan.of(trace.fullHistory()),
                 trace.end())
             .stream()
-            .filter(one -> part.nodes().contains(one.node()))
+            .filter(one -> excerpt.nodes().contains(one.node()))
             .toList();
-    axis = new TraceLayout(TraceLayout.marks(part, lanes, faults), part.period().cuts(), TOP);
+    axis = new TraceLayout(TraceLayout.marks(excerpt, lanes, faults), excerpt.period().cuts(), TOP);
   }
 
   void draw() {
@@ -89,23 +94,24 @@ final class SpaceTimeDiagram {
     arrowHead();
     grid(width);
     states.forEach(this::states);
-    part.period().cuts().forEach(cut -> cut(cut, width));
-    part.messages().forEach(this::lines);
-    if (part.messages().stream().noneMatch(message -> TraceLanes.isClient(message.sent().from()))) {
-      part.operations().forEach(this::answered);
+    excerpt.period().cuts().forEach(cut -> drawGap(cut, width));
+    excerpt.messages().forEach(this::drawMessageArrows);
+    if (excerpt.messages().stream()
+        .noneMatch(message -> TraceLanes.isClient(message.sent().from()))) {
+      excerpt.operations().forEach(this::drawRequestArrows);
     }
-    part.operations().forEach(this::operation);
-    part.messages().forEach(this::name);
-    notes();
+    excerpt.operations().forEach(this::operation);
+    excerpt.messages().forEach(this::drawMessageLabel);
+    drawNodeEvents();
     faults.forEach(fault -> fault(fault, width));
     markup.close().close();
   }
 
-  private void svg(String look, double width, double height) {
+  private void svg(String cssClass, double width, double height) {
     String size = "width:%dpx;height:%dpx".formatted((long) width, (long) height);
     String box = "0 0 %d %d".formatted((long) width, (long) height);
     markup.open(
-        "svg", "class", look, "viewBox", box, "preserveAspectRatio", "xMinYMin", "style", size);
+        "svg", "class", cssClass, "viewBox", box, "preserveAspectRatio", "xMinYMin", "style", size);
   }
 
   private void arrowHead() {
@@ -132,65 +138,65 @@ final class SpaceTimeDiagram {
 
   private void states(NodeStates node) {
     for (NodeStates.StatePeriod period : node.periods()) {
-      if (period.from() <= part.period().to() && period.to() >= part.period().from()) {
+      if (period.from() <= excerpt.period().to() && period.to() >= excerpt.period().from()) {
         double top = axis.y(period.from());
         markup.open("g", "class", "node " + period.state().name().toLowerCase(Locale.ROOT));
-        markup.leaf("title", period.words());
+        markup.leaf("title", period.description());
         Svg.rect(
             markup,
-            lanes.x(node.node()) - BAR / 2,
+            lanes.x(node.node()) - BAR_WIDTH / 2,
             top,
-            BAR,
+            BAR_WIDTH,
             Math.max(2, axis.y(period.to()) - top));
         markup.close();
       }
     }
   }
 
-  private void cut(Cut cut, double width) {
+  private void drawGap(Cut cut, double width) {
     double top = axis.y(cut.from()) + 14;
     double bottom = axis.y(cut.to()) - 10;
     markup.open("g", "class", "gap");
     markup.empty("rect", "x", 0, "y", top, "width", width, "height", Math.max(2, bottom - top));
-    String words =
+    String label =
         "%s cut out, with %,d %s"
             .formatted(
                 Durations.readable(cut.to() - cut.from()),
                 cut.messages(),
                 cut.messages() == 1 ? "message" : "messages");
-    markup.leaf("text", words, "x", LEFT, "y", (top + bottom) / 2 + 4).close();
+    markup.leaf("text", label, "x", LEFT, "y", (top + bottom) / 2 + 4).close();
   }
 
-  private void lines(Message message) {
+  private void drawMessageArrows(Message message) {
     double x1 = lanes.x(message.sent().from());
     double y1 = axis.y(message.sent().nanos());
     double x2 = lanes.x(message.sent().to());
-    double near = x2 + Math.signum(x1 - x2) * BAR / 2;
-    open(message);
+    double tipX = x2 + Math.signum(x1 - x2) * BAR_WIDTH / 2;
+    openMessageGroup(message);
     for (long received : message.received()) {
       double y2 = axis.y(received);
-      markup.empty("line", "x1", x1, "y1", y1, "x2", near, "y2", y2, "marker-end", "url(#arrow)");
+      markup.empty("line", "x1", x1, "y1", y1, "x2", tipX, "y2", y2, "marker-end", "url(#arrow)");
     }
     message
         .lost()
         .ifPresent(lost -> {
-          double end = x1 + WAY_OF_LOST * (x2 - x1);
+          double end = x1 + LOST_ARROW_FRACTION * (x2 - x1);
           double y2 = axis.y(lost.nanos());
           markup.empty("line", "x1", x1, "y1", y1, "x2", end, "y2", y2);
           markup.leaf("text", "✕", "x", end, "y", y2 + 4, "text-anchor", "middle");
         });
-    markup.leaf("title", message.inWords()).close();
+    markup.leaf("title", message.describe()).close();
   }
 
   /** Draws arrows between an operation and the node that answered it, if that node is known. */
-  private void answered(OperationSpan span) {
+  private void drawRequestArrows(OperationSpan span) {
     if (lanes.names().contains(span.node())) {
-      String client = TraceExcerpt.CLIENT + span.process();
+      String client = TraceExcerpt.CLIENT_PREFIX + span.process();
       markup.open("g", "class", "asked").leaf("title", ContradictionChart.title(span));
-      if (part.shows(span.from())) {
+      if (excerpt.shows(span.from())) {
         arrow(client, span.node(), axis.y(span.from()));
       }
-      if (part.shows(span.waitedUntil())) {
+      if (excerpt.shows(span.waitedUntil())) {
         arrow(span.node(), client, axis.y(span.waitedUntil()));
       }
       markup.close();
@@ -198,26 +204,26 @@ final class SpaceTimeDiagram {
   }
 
   private void arrow(String from, String to, double y) {
-    double end = lanes.x(to) + Math.signum(lanes.x(from) - lanes.x(to)) * BAR / 2;
+    double end = lanes.x(to) + Math.signum(lanes.x(from) - lanes.x(to)) * BAR_WIDTH / 2;
     Svg.line(markup, lanes.x(from), y, end, y, "marker-end", "url(#arrow)");
   }
 
-  private void open(Message message) {
-    String look = "m t" + types.indexOf(message.type());
-    markup.open("g", "class", message.lost().isPresent() ? look + " lost" : look);
+  private void openMessageGroup(Message message) {
+    String cssClass = "m t" + types.indexOf(message.type());
+    markup.open("g", "class", message.lost().isPresent() ? cssClass + " lost" : cssClass);
   }
 
   /** Writes the name of a message at the end of its arrow. */
-  private void name(Message message) {
+  private void drawMessageLabel(Message message) {
     List<Long> ends = new ArrayList<>(message.received());
     message.lost().ifPresent(lost -> ends.add(lost.nanos()));
     for (long end : ends) {
-      if (part.shows(end)) {
+      if (excerpt.shows(end)) {
         double start = lanes.x(message.sent().from());
         double x = lanes.x(message.sent().to());
         boolean fromLeft = start <= x;
-        x = message.lost().isPresent() ? start + WAY_OF_LOST * (x - start) : x;
-        open(message);
+        x = message.lost().isPresent() ? start + LOST_ARROW_FRACTION * (x - start) : x;
+        openMessageGroup(message);
         String name = shortened(message.type(), 30);
         x += fromLeft ? -12 : 12;
         Svg.text(
@@ -229,51 +235,60 @@ final class SpaceTimeDiagram {
             fromLeft ? "end" : "start",
             "class",
             "name");
-        markup.leaf("title", message.inWords()).close();
+        markup.leaf("title", message.describe()).close();
       }
     }
   }
 
   private void operation(OperationSpan span) {
-    String client = TraceExcerpt.CLIENT + span.process();
+    String client = TraceExcerpt.CLIENT_PREFIX + span.process();
     double top = axis.y(span.from());
     double bottom = axis.y(span.waitedUntil());
     String outcome = "op " + span.outcome().name().toLowerCase(Locale.ROOT);
-    String look =
+    String cssClass =
         focus.refused().contains(span.index())
             ? outcome + " refused"
             : focus.core().isEmpty() || focus.isCore(span) ? outcome : outcome + " dim";
-    markup.open("g", "class", look);
+    markup.open("g", "class", cssClass);
     markup.leaf("title", ContradictionChart.title(span));
     double x = lanes.x(client);
-    Svg.rect(markup, x - BAR / 2, top, BAR, Math.max(4, bottom - top));
+    Svg.rect(markup, x - BAR_WIDTH / 2, top, BAR_WIDTH, Math.max(4, bottom - top));
     String label = shortened(ContradictionChart.label(span), 26);
-    Svg.text(markup, label, x - BAR, Math.max(top, TOP) + 9, "text-anchor", "end", "class", "over");
+    Svg.text(
+        markup,
+        label,
+        x - BAR_WIDTH,
+        Math.max(top, TOP) + 9,
+        "text-anchor",
+        "end",
+        "class",
+        "over");
     markup.close();
   }
 
   /** Writes the events of all nodes; events of one node at the same instant share a line. */
-  private void notes() {
-    Map<String, List<TracedNodeEvent>> together = new LinkedHashMap<>();
-    for (TracedNodeEvent note : part.notes()) {
-      together
-          .computeIfAbsent(note.node() + " " + note.nanos(), none -> new ArrayList<>())
-          .add(note);
+  private void drawNodeEvents() {
+    Map<String, List<TracedNodeEvent>> byNodeAndTime = new LinkedHashMap<>();
+    for (TracedNodeEvent event : excerpt.nodeEvents()) {
+      byNodeAndTime
+          .computeIfAbsent(event.node() + " " + event.nanos(), none -> new ArrayList<>())
+          .add(event);
     }
-    together.values().forEach(this::notes);
+    byNodeAndTime.values().forEach(this::drawNodeEvents);
   }
 
-  private void notes(List<TracedNodeEvent> notes) {
+  private void drawNodeEvents(List<TracedNodeEvent> notes) {
     TracedNodeEvent first = notes.getFirst();
-    boolean key = notes.stream().anyMatch(note -> note.beginsLeadership() || note.endsLeadership());
+    boolean changesLeadership =
+        notes.stream().anyMatch(event -> event.beginsLeadership() || event.endsLeadership());
     double x = lanes.x(first.node());
-    double y = axis.y(first.nanos()) + TraceLayout.below(namesBeside(first));
-    String words = notes.stream().map(TracedNodeEvent::inWords).collect(Collectors.joining("; "));
-    markup.open("g", "class", key ? "event key" : "event");
+    double y = axis.y(first.nanos()) + TraceLayout.labelOffset(countCollidingLabels(first));
+    String label = notes.stream().map(TracedNodeEvent::inWords).collect(Collectors.joining("; "));
+    markup.open("g", "class", changesLeadership ? "event key" : "event");
     markup.leaf(
         "title", notes.stream().map(TracedNodeEvent::line).collect(Collectors.joining("\n")));
     markup.empty("circle", "cx", x, "cy", axis.y(first.nanos()), "r", 2.5);
-    Svg.text(markup, shortened(words, 20), x + BAR, y + 3);
+    Svg.text(markup, shortened(label, 20), x + BAR_WIDTH, y + 3);
     markup.close();
   }
 
@@ -282,30 +297,30 @@ final class SpaceTimeDiagram {
     return ChartFrame.shortened(label, (int) ((lanes.width() - margin) / CHARACTER_WIDTH));
   }
 
-  /** The number of messages whose names stand where the event of a node is to be written. */
-  private int namesBeside(TracedNodeEvent note) {
+  /** The number of message labels at the position where a node's event will be written. */
+  private int countCollidingLabels(TracedNodeEvent event) {
     return (int)
-        part.messages().stream()
+        excerpt.messages().stream()
             .filter(message ->
-                lanes.column(message.sent().from(), message.sent().to())
-                    == lanes.place(note.node()) + 1)
+                lanes.labelColumn(message.sent().from(), message.sent().to())
+                    == lanes.indexOf(event.node()) + 1)
             .flatMap(message -> message.received().stream())
-            .filter(received -> received == note.nanos())
+            .filter(received -> received == event.nanos())
             .count();
   }
 
   private void fault(FaultPeriod fault, double width) {
-    if (part.shows(fault.from())) {
-      edge(fault.label(), axis.y(fault.from()), width);
+    if (excerpt.shows(fault.from())) {
+      drawFaultEdge(fault.label(), axis.y(fault.from()), width);
     }
-    if (fault.proof().healed() && part.shows(fault.to())) {
-      edge("end of " + fault.label(), axis.y(fault.to()), width);
+    if (fault.proof().healed() && excerpt.shows(fault.to())) {
+      drawFaultEdge("end of " + fault.label(), axis.y(fault.to()), width);
     }
   }
 
-  private void edge(String words, double y, double width) {
+  private void drawFaultEdge(String label, double y, double width) {
     markup.open("g", "class", "edge");
     markup.empty("line", "x1", LEFT, "x2", width, "y1", y, "y2", y);
-    markup.leaf("text", words, "x", LEFT + 4, "y", y - 2).close();
+    markup.leaf("text", label, "x", LEFT + 4, "y", y - 2).close();
   }
 }

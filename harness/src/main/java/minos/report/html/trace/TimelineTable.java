@@ -21,9 +21,11 @@ final class TimelineTable {
   private static final int OPERATIONS_MAX = 60;
 
   /**
-   * @param column 0 for clients, then the nodes; -1 for the whole width
+   * A row of the table.
+   *
+   * @param column 0 for clients, then one for each node; -1 for the whole width
    */
-  private record Row(long nanos, int column, String text, String look) {}
+  private record Row(long nanos, int column, String text, String cssClass) {}
 
   private final RunTrace trace;
   private final TraceFocus focus;
@@ -31,7 +33,9 @@ final class TimelineTable {
   private final List<Row> rows = new ArrayList<>();
 
   /**
-   * @param log lines of all nodes, ordered by time
+   * Creates the table.
+   *
+   * @param log the log lines of all nodes, ordered by time
    */
   TimelineTable(RunTrace trace, TraceFocus focus, List<NodeLogs.Line> log) {
     this.trace = trace;
@@ -41,30 +45,33 @@ final class TimelineTable {
 
   void write(MarkupWriter markup) {
     log.forEach(line -> add(line.nanos(), line.node(), line.text(), "says"));
-    operations();
+    addOperationRows();
     long first = rows.stream().mapToLong(Row::nanos).min().orElse(focus.from());
     long last = rows.stream().mapToLong(Row::nanos).max().orElse(focus.to());
-    for (TracedNodeEvent note : trace.nodeEvents()) {
-      if ((note.beginsLeadership() || note.endsLeadership())
-          && note.nanos() >= first
-          && note.nanos() <= last) {
-        add(note.nanos(), note.node(), note.inWords(), "leads");
+    for (TracedNodeEvent event : trace.nodeEvents()) {
+      if ((event.beginsLeadership() || event.endsLeadership())
+          && event.nanos() >= first
+          && event.nanos() <= last) {
+        add(event.nanos(), event.node(), event.inWords(), "leads");
       }
     }
     trace.faults().stream()
         .map(fault -> FaultPeriod.of(fault, trace.end()))
         .filter(fault -> fault.overlaps(first, last))
-        .forEach(fault -> fault(fault, first, last));
-    rows.sort(Comparator.comparingLong(Row::nanos)); // stable
+        .forEach(fault -> addFaultRows(fault, first, last));
+    rows.sort(Comparator.comparingLong(Row::nanos)); // the sort is stable
     table(markup);
   }
 
-  private void add(long nanos, String node, String text, String look) {
-    rows.add(new Row(nanos, trace.nodes().indexOf(node) + 1, text, look));
+  private void add(long nanos, String node, String text, String cssClass) {
+    rows.add(new Row(nanos, trace.nodes().indexOf(node) + 1, text, cssClass));
   }
 
-  /** The operations of the contradiction; without one, the first that did not succeed. */
-  private void operations() {
+  /**
+   * Adds the operations of the contradiction or, if there is none, the first unsuccessful
+   * operations.
+   */
+  private void addOperationRows() {
     List<OperationSpan> spans =
         focus.core().isEmpty()
             ? OperationSpan.of(trace.fullHistory()).stream()
@@ -75,17 +82,17 @@ final class TimelineTable {
             : focus.core();
     for (OperationSpan span : spans) {
       String client = "process " + span.process() + ": ";
-      String look = focus.refused().contains(span.index()) ? "client refused" : "client";
-      rows.add(new Row(span.from(), 0, client + span.call() + " …", look));
+      String cssClass = focus.refused().contains(span.index()) ? "client refused" : "client";
+      rows.add(new Row(span.from(), 0, client + span.call() + " …", cssClass));
       if (span.waitedUntil() != Long.MAX_VALUE) {
         String end = client + span.call() + " → " + span.result();
         String node = span.node().isEmpty() ? "" : " (" + span.node() + ")";
-        rows.add(new Row(span.waitedUntil(), 0, end + node, look));
+        rows.add(new Row(span.waitedUntil(), 0, end + node, cssClass));
       }
     }
   }
 
-  private void fault(FaultPeriod fault, long first, long last) {
+  private void addFaultRows(FaultPeriod fault, long first, long last) {
     String since = fault.from() < first ? " since " + seconds(fault.from()) : "";
     rows.add(new Row(Math.max(first, fault.from()), -1, fault.label() + since, "fault"));
     if (fault.to() <= last) {
@@ -100,7 +107,7 @@ final class TimelineTable {
     trace.nodes().forEach(node -> markup.leaf("th", node));
     markup.close().close().open("tbody");
     for (Row row : rows) {
-      markup.open("tr", "class", row.look());
+      markup.open("tr", "class", row.cssClass());
       markup.leaf("td", seconds(row.nanos()), "class", "number");
       if (row.column() < 0) {
         markup.leaf("td", row.text(), "colspan", columns);

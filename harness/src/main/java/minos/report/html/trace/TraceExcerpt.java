@@ -23,21 +23,21 @@ import minos.trace.RunTrace;
 import minos.trace.TracedNodeEvent;
 
 /**
- * The part of a trace that is drawn: the clients that take part in the contradiction, and the
- * messages nearest to its operations, as many as fit on a few screens.
+ * The part of a trace that is drawn: the clients involved in the contradiction, and the messages
+ * nearest to its operations, as many as fit on a few screens.
  *
- * @param clients processes with a lane, sorted
- * @param nodes with a lane
- * @param messages ordered by the time at which they were sent
- * @param operations of these clients
- * @param notes events of these nodes
+ * @param clients the processes that have a lane, sorted
+ * @param nodes the nodes that have a lane
+ * @param messages the messages, ordered by send time
+ * @param operations the operations of these clients
+ * @param nodeEvents the events of these nodes
  */
 record TraceExcerpt(
     List<Integer> clients,
     List<String> nodes,
     List<Message> messages,
     List<OperationSpan> operations,
-    List<TracedNodeEvent> notes,
+    List<TracedNodeEvent> nodeEvents,
     Period period) {
 
   /**
@@ -55,10 +55,10 @@ record TraceExcerpt(
     }
   }
 
-  static final String CLIENT = "client-";
+  static final String CLIENT_PREFIX = "client-";
 
   private static final int MESSAGES_MAX = 120;
-  private static final int NOTES_MAX = 60;
+  private static final int NODE_EVENTS_MAX = 60;
   private static final int CLIENTS_MAX = 4;
   private static final int NODES_MAX = 7;
   private static final int FIRST_OPERATIONS = 3;
@@ -66,7 +66,7 @@ record TraceExcerpt(
   /** A message with its deliveries or its loss. */
   record Message(
       Traced.Sent sent, String type, List<Long> received, Optional<Traced.Dropped> lost) {
-    String inWords() {
+    String describe() {
       return "%s from %s to %s, sent at %s, %s%n%s"
           .formatted(
               type,
@@ -102,12 +102,14 @@ record TraceExcerpt(
         OperationSpan.of(trace.fullHistory()).stream()
             .filter(span -> span.from() <= focus.to() && span.waitedUntil() >= focus.from())
             .toList();
-    List<OperationSpan> found = spans.stream().filter(focus::isCore).toList();
+    List<OperationSpan> contradictionSpans = spans.stream().filter(focus::isCore).toList();
     List<OperationSpan> core =
-        found.isEmpty() ? spans.stream().limit(FIRST_OPERATIONS).toList() : found;
+        contradictionSpans.isEmpty()
+            ? spans.stream().limit(FIRST_OPERATIONS).toList()
+            : contradictionSpans;
     Set<Integer> clients = clients(core, focus);
     List<Long> anchors = anchors(trace, core, focus);
-    List<Message> nearest = nearest(all(trace, focus, clients), anchors);
+    List<Message> nearest = sortedByDistance(collectMessages(trace, focus, clients), anchors);
     Set<String> nodes = nodes(trace, nearest);
     List<Message> eligible = nearest.stream().filter(message -> isBetween(message, nodes)).toList();
     List<Message> drawn =
@@ -117,7 +119,7 @@ record TraceExcerpt(
             .toList();
     NavigableSet<Long> moments = new TreeSet<>(anchors);
     moments.addAll(faultEdges(trace, moments));
-    drawn.forEach(message -> message.moments().filter(focus::holds).forEach(moments::add));
+    drawn.forEach(message -> message.moments().filter(focus::contains).forEach(moments::add));
     List<Cut> cuts = cuts(moments, eligible.subList(drawn.size(), eligible.size()));
     Period period =
         moments.isEmpty()
@@ -138,7 +140,7 @@ record TraceExcerpt(
         trace.nodeEvents().stream()
             .filter(note -> nodes.contains(note.node()) && isDrawn.test(note.nanos()))
             .sorted(Comparator.comparingLong(note -> distance(note.nanos(), anchors)))
-            .limit(NOTES_MAX)
+            .limit(NODE_EVENTS_MAX)
             .sorted(Comparator.comparingLong(TracedNodeEvent::nanos))
             .toList(),
         period);
@@ -159,8 +161,8 @@ record TraceExcerpt(
   }
 
   /**
-   * Selects clients of the contradiction: first that of the operation that fits no order, then
-   * those with the latest operations.
+   * Selects clients of the contradiction: first the client whose operation fits no order, then the
+   * clients with the latest operations.
    */
   private static Set<Integer> clients(List<OperationSpan> core, TraceFocus focus) {
     return core.stream()
@@ -188,17 +190,18 @@ record TraceExcerpt(
         .filter(note -> note.beginsLeadership() && note.nanos() >= begin && note.nanos() <= end)
         .map(TracedNodeEvent::nanos)
         .forEach(anchors::add);
-    return anchors.stream().filter(focus::holds).toList();
+    return anchors.stream().filter(focus::contains).toList();
   }
 
-  private static List<Message> all(RunTrace trace, TraceFocus focus, Set<Integer> clients) {
+  private static List<Message> collectMessages(
+      RunTrace trace, TraceFocus focus, Set<Integer> clients) {
     Map<Long, Traced.Sent> sent = new LinkedHashMap<>();
     Map<Long, List<Long>> received = new HashMap<>();
     Map<Long, Traced.Dropped> dropped = new HashMap<>();
     for (Traced event : trace.events()) {
       switch (event) {
         case Traced.Sent out -> {
-          if (focus.holds(out.nanos()) && takesPart(out, trace.nodes(), clients)) {
+          if (focus.contains(out.nanos()) && hasRelevantEndpoints(out, trace.nodes(), clients)) {
             sent.put(out.message(), out);
           }
         }
@@ -221,13 +224,14 @@ record TraceExcerpt(
         .toList();
   }
 
-  private static boolean takesPart(Traced.Sent sent, List<String> nodes, Set<Integer> clients) {
+  private static boolean hasRelevantEndpoints(
+      Traced.Sent sent, List<String> nodes, Set<Integer> clients) {
     return Stream.of(sent.from(), sent.to())
-        .allMatch(
-            end -> nodes.contains(end) || clients.stream().anyMatch(id -> end.equals(CLIENT + id)));
+        .allMatch(end ->
+            nodes.contains(end) || clients.stream().anyMatch(id -> end.equals(CLIENT_PREFIX + id)));
   }
 
-  private static List<Message> nearest(List<Message> messages, List<Long> anchors) {
+  private static List<Message> sortedByDistance(List<Message> messages, List<Long> anchors) {
     record Ranked(Message message, long distance) {}
     return messages.stream()
         .map(message ->
@@ -258,7 +262,7 @@ record TraceExcerpt(
 
   private static boolean isBetween(Message message, Set<String> nodes) {
     return Stream.of(message.sent().from(), message.sent().to())
-        .allMatch(end -> end.startsWith(CLIENT) || nodes.contains(end));
+        .allMatch(end -> end.startsWith(CLIENT_PREFIX) || nodes.contains(end));
   }
 
   private static List<Cut> cuts(NavigableSet<Long> moments, List<Message> omitted) {

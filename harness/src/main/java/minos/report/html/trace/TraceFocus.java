@@ -5,13 +5,13 @@ import java.util.Set;
 import minos.report.picture.OperationSpan;
 
 /**
- * What a trace page is about.
+ * The subject of a trace page.
  *
  * @param reasons why the run did not pass, in whole sentences
- * @param core operations of the contradiction, ordered by start time; empty without one
- * @param refused indices of those that fit no order
- * @param from nanoseconds since the run began; nothing earlier is drawn
- * @param to nothing later is drawn
+ * @param core the operations of the contradiction, ordered by start time; empty if there is none
+ * @param refused the indices of the operations that fit no order
+ * @param from the earliest time to draw, in nanoseconds since the run began
+ * @param to the latest time to draw
  */
 public record TraceFocus(
     List<String> reasons, List<OperationSpan> core, Set<Long> refused, long from, long to) {
@@ -21,7 +21,7 @@ public record TraceFocus(
     refused = Set.copyOf(refused);
   }
 
-  boolean holds(long nanos) {
+  boolean contains(long nanos) {
     return nanos >= from && nanos <= to;
   }
 
@@ -33,7 +33,7 @@ public record TraceFocus(
    * The moment at which the contradiction was complete; without a contradiction, the start of the
    * drawn part.
    */
-  public long moment() {
+  public long focusNanos() {
     return core.stream().mapToLong(OperationSpan::lastKnownTime).max().orElse(from);
   }
 }

@@ -6,37 +6,38 @@ import java.util.List;
 /**
  * The lanes of a space-time diagram, clients first.
  *
- * @param names {@code client-3}, {@code n1}
- * @param left where the first lane begins
- * @param width of each lane
+ * @param names the lane names, such as {@code client-3} or {@code n1}
+ * @param left the left edge of the first lane
+ * @param width the width of each lane
  */
 record TraceLanes(List<String> names, double left, double width) {
-  private static final double ALL_MAX = 970;
+  private static final double TOTAL_WIDTH_MAX = 970;
   private static final double WIDTH_MIN = 104;
 
   /** Wider lanes would leave only clients on the screen of a phone. */
   private static final double WIDTH_MAX = 140;
 
   /**
-   * The distance of a client's bars from the right edge of its lane; labels stand to the left of
-   * the bars.
+   * The distance of a client's bars from the right edge of its lane; labels are to the left of the
+   * bars.
    */
-  private static final double CLIENT_BAR = 16;
+  private static final double CLIENT_BAR_INSET = 16;
 
-  static TraceLanes of(TraceExcerpt part, double left) {
+  static TraceLanes of(TraceExcerpt excerpt, double left) {
     List<String> names = new ArrayList<>();
-    part.clients().forEach(client -> names.add(TraceExcerpt.CLIENT + client));
-    names.addAll(part.nodes());
-    return new TraceLanes(names, left, Math.clamp(ALL_MAX / names.size(), WIDTH_MIN, WIDTH_MAX));
+    excerpt.clients().forEach(client -> names.add(TraceExcerpt.CLIENT_PREFIX + client));
+    names.addAll(excerpt.nodes());
+    return new TraceLanes(
+        names, left, Math.clamp(TOTAL_WIDTH_MAX / names.size(), WIDTH_MIN, WIDTH_MAX));
   }
 
   static boolean isClient(String name) {
-    return name.startsWith(TraceExcerpt.CLIENT);
+    return name.startsWith(TraceExcerpt.CLIENT_PREFIX);
   }
 
   /** Clients are called processes, as in the sentences of the report. */
   String heading(String name) {
-    return isClient(name) ? "process " + name.substring(TraceExcerpt.CLIENT.length()) : name;
+    return isClient(name) ? "process " + name.substring(TraceExcerpt.CLIENT_PREFIX.length()) : name;
   }
 
   /** How the heading is aligned with the line of the lane. */
@@ -44,20 +45,20 @@ record TraceLanes(List<String> names, double left, double width) {
     return isClient(name) ? "end" : "middle";
   }
 
-  int place(String name) {
+  int indexOf(String name) {
     return names.indexOf(name);
   }
 
   /** The horizontal position of a lane's line. */
   double x(String name) {
     return isClient(name)
-        ? left + width * (place(name) + 1) - CLIENT_BAR
-        : left + width * (place(name) + 0.5);
+        ? left + width * (indexOf(name) + 1) - CLIENT_BAR_INSET
+        : left + width * (indexOf(name) + 0.5);
   }
 
-  /** The space between two lanes in which the name of an arriving message stands. */
-  int column(String from, String to) {
-    return place(to) + (x(from) <= x(to) ? 0 : 1);
+  /** The index of the gap between lanes that contains the label of an arriving message. */
+  int labelColumn(String from, String to) {
+    return indexOf(to) + (x(from) <= x(to) ? 0 : 1);
   }
 
   double right() {

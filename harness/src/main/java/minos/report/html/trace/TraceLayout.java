@@ -12,62 +12,66 @@ import minos.report.html.trace.TraceExcerpt.Message;
 import minos.report.picture.OperationSpan;
 
 /**
- * The vertical positions of a trace: proportional to time as far as labels leave room. Close events
- * are kept apart, and long pauses are shortened.
+ * The vertical positions in a trace, roughly proportional to time. Close events are spread out to
+ * fit their labels, and long pauses are shortened.
  */
 final class TraceLayout {
   /** The column of a label that is as wide as the diagram. */
-  static final int ALL = -1;
+  static final int ALL_COLUMNS = -1;
 
   /** The column of a moment without a label. */
-  static final int NONE = -2;
+  static final int NO_COLUMN = -2;
 
-  private static final double PER_MILLI = 8;
-  private static final double LEAST = 2.5;
-  private static final double MOST = 40;
-  private static final double LABEL = 11.5;
-  private static final double CUT = 44;
-  private static final double TICK = 60;
+  private static final double PIXELS_PER_MILLI = 8;
+  private static final double SPACING_MIN = 2.5;
+  private static final double SPACING_MAX = 40;
+  private static final double LABEL_HEIGHT = 11.5;
+  private static final double CUT_HEIGHT = 44;
+  private static final double TICK_SPACING = 60;
 
-  private final NavigableMap<Long, Double> ys = new TreeMap<>();
+  private final NavigableMap<Long, Double> yByNanos = new TreeMap<>();
 
-  /** How many labels stand at the same moment in the same column, one below the other. */
+  /** How many labels are stacked at the same time in the same column. */
   private final Map<Mark, Integer> labels = new HashMap<>();
 
   /**
-   * A moment with a label.
+   * A point in time that is drawn.
    *
-   * @param column in which its label needs room
+   * @param column the column that its label occupies
    */
   record Mark(long nanos, int column) {}
 
   /**
-   * @param top position of the first mark
+   * Computes the position of each mark.
+   *
+   * @param top the position of the first mark
    */
   TraceLayout(List<Mark> marks, List<TraceExcerpt.Cut> cuts, double top) {
     List<Mark> sorted = new ArrayList<>(marks);
     sorted.sort(Comparator.comparingLong(Mark::nanos));
-    Map<Integer, Double> taken = new HashMap<>();
+    Map<Integer, Double> lastYByColumn = new HashMap<>();
     for (Mark mark : sorted) {
-      double y = next(mark.nanos(), cuts, top);
-      int same = mark.column() == NONE ? 0 : labels.merge(mark, 1, Integer::sum);
-      if (same > 1) {
-        taken.put(mark.column(), y + (same - 1) * LABEL);
-      } else if (same == 1) {
-        for (Map.Entry<Integer, Double> label : taken.entrySet()) {
-          if (mark.column() == ALL || label.getKey() == ALL || label.getKey() == mark.column()) {
-            y = Math.max(y, label.getValue() + LABEL);
+      double y = timeBasedY(mark.nanos(), cuts, top);
+      int stackedLabels = mark.column() == NO_COLUMN ? 0 : labels.merge(mark, 1, Integer::sum);
+      if (stackedLabels > 1) {
+        lastYByColumn.put(mark.column(), y + (stackedLabels - 1) * LABEL_HEIGHT);
+      } else if (stackedLabels == 1) {
+        for (Map.Entry<Integer, Double> label : lastYByColumn.entrySet()) {
+          if (mark.column() == ALL_COLUMNS
+              || label.getKey() == ALL_COLUMNS
+              || label.getKey() == mark.column()) {
+            y = Math.max(y, label.getValue() + LABEL_HEIGHT);
           }
         }
-        taken.put(mark.column(), y);
+        lastYByColumn.put(mark.column(), y);
       }
-      ys.merge(mark.nanos(), y, Math::max);
+      yByNanos.merge(mark.nanos(), y, Math::max);
     }
   }
 
   /** The position that follows from the time alone. */
-  private double next(long nanos, List<TraceExcerpt.Cut> cuts, double top) {
-    Map.Entry<Long, Double> before = ys.floorEntry(nanos);
+  private double timeBasedY(long nanos, List<TraceExcerpt.Cut> cuts, double top) {
+    Map.Entry<Long, Double> before = yByNanos.floorEntry(nanos);
     if (before == null) {
       return top;
     }
@@ -76,27 +80,28 @@ final class TraceLayout {
     }
     boolean cut =
         cuts.stream().anyMatch(each -> each.from() < nanos && each.to() > before.getKey());
-    double apart = Math.clamp((nanos - before.getKey()) / 1e6 * PER_MILLI, LEAST, MOST);
-    return before.getValue() + (cut ? CUT : apart);
+    double spacing =
+        Math.clamp((nanos - before.getKey()) / 1e6 * PIXELS_PER_MILLI, SPACING_MIN, SPACING_MAX);
+    return before.getValue() + (cut ? CUT_HEIGHT : spacing);
   }
 
   /**
-   * How far below its moment a label stands.
+   * The vertical offset of a stacked label.
    *
-   * @param earlier number of labels above it
+   * @param labelsAbove the number of labels above it
    */
-  static double below(int earlier) {
-    return earlier * LABEL;
+  static double labelOffset(int labelsAbove) {
+    return labelsAbove * LABEL_HEIGHT;
   }
 
   double end() {
-    return ys.isEmpty() ? 0 : ys.lastEntry().getValue();
+    return yByNanos.isEmpty() ? 0 : yByNanos.lastEntry().getValue();
   }
 
   /** The position of a time: interpolated between moments, and clamped outside. */
   double y(long nanos) {
-    Map.Entry<Long, Double> before = ys.floorEntry(nanos);
-    Map.Entry<Long, Double> after = ys.ceilingEntry(nanos);
+    Map.Entry<Long, Double> before = yByNanos.floorEntry(nanos);
+    Map.Entry<Long, Double> after = yByNanos.ceilingEntry(nanos);
     if (before == null || after == null) {
       return before == null ? (after == null ? 0 : after.getValue()) : end();
     }
@@ -105,12 +110,12 @@ final class TraceLayout {
     return before.getValue() + share * (after.getValue() - before.getValue());
   }
 
-  /** The moments whose times are written at the side, which are far enough apart. */
+  /** The times that get a label on the axis, chosen to be far enough apart. */
   List<Long> ticks() {
     List<Long> ticks = new ArrayList<>();
     double last = Double.NEGATIVE_INFINITY;
-    for (Map.Entry<Long, Double> each : ys.entrySet()) {
-      if (each.getValue() - last >= TICK) {
+    for (Map.Entry<Long, Double> each : yByNanos.entrySet()) {
+      if (each.getValue() - last >= TICK_SPACING) {
         ticks.add(each.getKey());
         last = each.getValue();
       }
@@ -118,31 +123,34 @@ final class TraceLayout {
     return ticks;
   }
 
-  /** The moments at which the diagram shows something, which need room on its axis. */
-  static List<Mark> marks(TraceExcerpt part, TraceLanes lanes, List<FaultPeriod> faults) {
+  /** Returns a mark for each time at which the diagram draws something. */
+  static List<Mark> marks(TraceExcerpt excerpt, TraceLanes lanes, List<FaultPeriod> faults) {
     List<Mark> marks = new ArrayList<>();
-    marks.add(new Mark(part.period().from(), NONE));
-    for (Message message : part.messages()) {
-      int column = lanes.column(message.sent().from(), message.sent().to());
-      marks.add(new Mark(message.sent().nanos(), NONE));
+    marks.add(new Mark(excerpt.period().from(), NO_COLUMN));
+    for (Message message : excerpt.messages()) {
+      int column = lanes.labelColumn(message.sent().from(), message.sent().to());
+      marks.add(new Mark(message.sent().nanos(), NO_COLUMN));
       message.lost().ifPresent(lost -> marks.add(new Mark(lost.nanos(), column)));
       message.received().stream()
-          .filter(part::shows)
+          .filter(excerpt::shows)
           .forEach(nanos -> marks.add(new Mark(nanos, column)));
     }
-    for (OperationSpan span : part.operations()) {
-      if (part.shows(span.from())) {
-        marks.add(new Mark(span.from(), lanes.place(TraceExcerpt.CLIENT + span.process())));
+    for (OperationSpan span : excerpt.operations()) {
+      if (excerpt.shows(span.from())) {
+        marks.add(
+            new Mark(span.from(), lanes.indexOf(TraceExcerpt.CLIENT_PREFIX + span.process())));
       }
-      if (part.shows(span.waitedUntil())) {
-        marks.add(new Mark(span.waitedUntil(), NONE));
+      if (excerpt.shows(span.waitedUntil())) {
+        marks.add(new Mark(span.waitedUntil(), NO_COLUMN));
       }
     }
-    part.notes().forEach(note -> marks.add(new Mark(note.nanos(), lanes.place(note.node()) + 1)));
+    excerpt
+        .nodeEvents()
+        .forEach(note -> marks.add(new Mark(note.nanos(), lanes.indexOf(note.node()) + 1)));
     for (FaultPeriod fault : faults) {
       for (long edge : new long[] {fault.from(), fault.to()}) {
-        if (part.shows(edge)) {
-          marks.add(new Mark(edge, ALL));
+        if (excerpt.shows(edge)) {
+          marks.add(new Mark(edge, ALL_COLUMNS));
         }
       }
     }

@@ -43,23 +43,25 @@ public final class TracePage {
   private TracePage() {}
 
   /**
-   * @param title of the page, and of the run
-   * @param log lines of all nodes near the contradiction, ordered by time
-   * @param omitted how many further lines the period has
+   * Returns the page as HTML.
+   *
+   * @param title the page title, which names the run
+   * @param log the log lines of all nodes near the contradiction, ordered by time
+   * @param omitted the number of log lines in the period that are not shown
    */
   public static String of(
       String title, RunTrace trace, TraceFocus focus, List<NodeLogs.Line> log, int omitted) {
-    TraceExcerpt part = TraceExcerpt.of(trace, focus);
+    TraceExcerpt excerpt = TraceExcerpt.of(trace, focus);
     List<String> types =
-        part.messages().stream().map(TraceExcerpt.Message::type).distinct().sorted().toList();
+        excerpt.messages().stream().map(TraceExcerpt.Message::type).distinct().sorted().toList();
     MarkupWriter markup = Html.page(title, PageScript.TRACE, CSS + filters(types));
     markup.leaf("h1", title);
     focus.reasons().forEach(reason -> markup.leaf("p", reason));
     markup.open("p").leaf("a", "report of this run", "href", "./report.html").close();
-    if (!part.messages().isEmpty()) {
-      messages(markup, trace, part, focus, types);
+    if (!excerpt.messages().isEmpty()) {
+      messages(markup, trace, excerpt, focus, types);
     }
-    if (part.messages().isEmpty() || !log.isEmpty()) {
+    if (excerpt.messages().isEmpty() || !log.isEmpty()) {
       markup.leaf("h2", "Clients, faults and node logs");
       if (omitted > 0) {
         markup.leaf(
@@ -68,7 +70,7 @@ public final class TracePage {
                 .formatted(omitted));
       }
       new TimelineTable(trace, focus, log).write(markup);
-      Html.note(markup, timelineCaption(part, log));
+      Html.note(markup, timelineCaption(excerpt, log));
     }
     return markup.script(PageScript.TRACE.text()).close().close().document();
   }
@@ -76,15 +78,15 @@ public final class TracePage {
   private static void messages(
       MarkupWriter markup,
       RunTrace trace,
-      TraceExcerpt part,
+      TraceExcerpt excerpt,
       TraceFocus focus,
       List<String> types) {
     markup.leaf("h2", "Messages");
     List<String> active =
         trace.faults().stream()
             .map(fault -> FaultPeriod.of(fault, trace.end()))
-            .filter(fault -> fault.overlaps(part.period().from(), part.period().to()))
-            .map(Timeline::withTimes)
+            .filter(fault -> fault.overlaps(excerpt.period().from(), excerpt.period().to()))
+            .map(Timeline::labelWithTimes)
             .toList();
     if (!active.isEmpty()) {
       markup.leaf("p", "Active faults: " + String.join("; ", active));
@@ -93,18 +95,20 @@ public final class TracePage {
       markup.empty("input", "type", "checkbox", "id", "t" + type, "checked", "checked");
       markup.leaf("label", types.get(type), "for", "t" + type, "class", "filter");
     }
-    new SpaceTimeDiagram(trace, part, focus, types, markup).draw();
+    new SpaceTimeDiagram(trace, excerpt, focus, types, markup).draw();
     markup.leaf("output", "", "id", "chosen", "aria-live", "polite");
-    Html.note(markup, caption(trace, part, focus));
+    Html.note(markup, caption(trace, excerpt, focus));
   }
 
-  private static String caption(RunTrace trace, TraceExcerpt part, TraceFocus focus) {
-    int nodes = trace.nodes().size() - part.nodes().size();
+  private static String caption(RunTrace trace, TraceExcerpt excerpt, TraceFocus focus) {
+    int hiddenNodes = trace.nodes().size() - excerpt.nodes().size();
     return "%,d messages between %s and %s"
             .formatted(
-                part.messages().size(), seconds(part.period().from()), seconds(part.period().to()))
+                excerpt.messages().size(),
+                seconds(excerpt.period().from()),
+                seconds(excerpt.period().to()))
         + (focus.core().isEmpty() ? "" : ", the nearest to the contradiction")
-        + (nodes == 0 ? "" : "; %d nodes are not shown".formatted(nodes))
+        + (hiddenNodes == 0 ? "" : "; %d nodes are not shown".formatted(hiddenNodes))
         + ". Bars: operations of clients"
         + (focus.core().isEmpty() ? "" : ", with a red outline if they fit no order")
         + "; leaders (solid), nodes that are down (hatched) or paused (dotted). Red arrows were"
@@ -112,12 +116,12 @@ public final class TracePage {
         + " trace.ndjson has the other messages.";
   }
 
-  private static String timelineCaption(TraceExcerpt part, List<NodeLogs.Line> log) {
+  private static String timelineCaption(TraceExcerpt excerpt, List<NodeLogs.Line> log) {
     return (log.isEmpty()
             ? "The nodes have logged nothing at that time, or not to a place that Minos knows."
             : "%,d log lines, by the nodes' own timestamps; where these are missing or a fault had changed the clock, by the time at which they arrived."
                 .formatted(log.size()))
-        + (part.messages().isEmpty()
+        + (excerpt.messages().isEmpty()
             ? " Minos does not see the messages between these nodes."
             : "");
   }

@@ -16,18 +16,18 @@ class LabelSpaceTest {
 
   @Test
   void is_given_to_one_label_only() {
-    assertTrue(space.take(0, 10, 50));
+    assertTrue(space.tryReserve(0, 10, 50));
 
-    assertFalse(space.take(0, 49, 60));
-    assertTrue(space.take(0, 50, 60), "beside the first");
-    assertTrue(space.take(1, 10, 50), "in another lane");
+    assertFalse(space.tryReserve(0, 49, 60));
+    assertTrue(space.tryReserve(0, 50, 60), "beside the first");
+    assertTrue(space.tryReserve(1, 10, 50), "in another lane");
   }
 
   @Test
   void leaves_out_bars() {
-    space.block(0, 20, 30);
+    space.reserve(0, 20, 30);
 
-    assertFalse(space.take(0, 0, 25));
-    assertTrue(space.take(0, 0, 20));
+    assertFalse(space.tryReserve(0, 0, 25));
+    assertTrue(space.tryReserve(0, 0, 20));
   }
 }

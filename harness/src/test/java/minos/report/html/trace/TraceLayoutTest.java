@@ -20,7 +20,8 @@ class TraceLayoutTest {
   @Test
   void keep_labels_in_the_same_column_apart_and_others_close() {
     TraceLayout layout =
-        layout(new Mark(1, 1), new Mark(2, 1), new Mark(3, 2), new Mark(4, TraceLayout.ALL));
+        layout(
+            new Mark(1, 1), new Mark(2, 1), new Mark(3, 2), new Mark(4, TraceLayout.ALL_COLUMNS));
 
     assertTrue(layout.y(2) - layout.y(1) >= LABEL, "the same column");
     assertTrue(layout.y(3) - layout.y(2) < LABEL, "another column");
@@ -29,7 +30,7 @@ class TraceLayoutTest {
 
   @Test
   void follow_the_time_but_shorten_long_pauses() {
-    int none = TraceLayout.NONE;
+    int none = TraceLayout.NO_COLUMN;
     TraceLayout layout =
         layout(new Mark(0, none), new Mark(2 * MILLI, none), new Mark(9_000 * MILLI, none));
 
@@ -40,7 +41,8 @@ class TraceLayoutTest {
 
   @Test
   void leave_room_where_messages_were_left_out() {
-    List<Mark> marks = List.of(new Mark(1, TraceLayout.NONE), new Mark(2, TraceLayout.NONE));
+    List<Mark> marks =
+        List.of(new Mark(1, TraceLayout.NO_COLUMN), new Mark(2, TraceLayout.NO_COLUMN));
 
     assertEquals(44, new TraceLayout(marks, List.of(new Cut(1, 2, 5)), 0).end());
   }

@@ -34,8 +34,8 @@ import minos.time.RealTime;
 /** Starts the servers of a described store in their order, and runs the steps of its setup. */
 final class ClusterStart {
   /**
-   * Services that Compose restarts often exit until the others are up; one that exits more often is
-   * broken.
+   * Services that Compose restarts often exit until the other services are up. A service that exits
+   * more often than this is broken.
    */
   private static final int RESTARTS_MAX = 5;
 
@@ -73,26 +73,26 @@ final class ClusterStart {
     for (StartOrder.Stage stage : StartOrder.of(store)) {
       await(stage.healthy(), probe::isHealthy);
       await(stage.ready(), probe::hasStarted);
-      List<String> early =
+      List<String> headStartNodes =
           stage.nodes().stream().filter(node -> headStart(node).isPositive()).toList();
-      for (String node : early) {
+      for (String node : headStartNodes) {
         start(List.of(node));
         Polling.pause(headStart(node));
       }
-      start(stage.nodes().stream().filter(node -> !early.contains(node)).toList());
+      start(stage.nodes().stream().filter(node -> !headStartNodes.contains(node)).toList());
     }
     await(roles.nodes(role -> role.use() != NodeRole.Use.SPARE), probe::hasStarted);
     restarts.keySet().forEach(node -> servers.node(node).mayEnd(false));
     restarts.clear();
     for (SetupStep step : store.setup()) {
       List<String> nodes = store.role(step.role()).nodes();
-      for (String node : step.onEach() ? nodes : nodes.subList(0, 1)) {
+      for (String node : step.onEachServer() ? nodes : nodes.subList(0, 1)) {
         perform(step, node);
       }
     }
-    // The first call loads libraries and asks for reflection, which would take seconds from the
-    // load.
-    if (store.clients().calls().values().stream()
+    // Warm up: the first gRPC call loads libraries and queries server reflection, which would take
+    // seconds from the load.
+    if (store.clients().requests().values().stream()
         .anyMatch(it -> it.request() instanceof RequestTemplate.Grpc)) {
       roles.nodes(NodeRole::servesClients).stream().limit(1).forEach(probe::sendAnyRequest);
     }
@@ -114,7 +114,7 @@ final class ClusterStart {
       }
     }
     if (store.hasRoles()) {
-      progress.at("starting " + titles(nodes), "");
+      progress.at("starting " + roleNames(nodes), "");
     }
     servers.start(nodes, store.hasRoles() ? StartProgress.NONE : progress);
   }
@@ -123,27 +123,28 @@ final class ClusterStart {
     if (nodes.isEmpty()) {
       return;
     }
-    List<String> late = new CopyOnWriteArrayList<>(nodes);
+    List<String> pendingNodes = new CopyOnWriteArrayList<>(nodes);
     Duration limit =
         Collections.max(
             nodes.stream().map(node -> store.roleOf(node).server().startLimit()).toList());
     String step =
-        store.hasRoles() ? "waiting for " + titles(nodes) : "waiting until the nodes serve";
-    Optional<String> waited =
+        store.hasRoles() ? "waiting for " + roleNames(nodes) : "waiting until the nodes serve";
+    Optional<String> timeoutMessage =
         readiness.await(
             step,
             limit,
             () -> {
               restartExited();
-              late.removeIf(isDone);
-              if (!late.isEmpty()) {
-                progress.at(step, "not ready: " + String.join(" ", late));
+              pendingNodes.removeIf(isDone);
+              if (!pendingNodes.isEmpty()) {
+                progress.at(step, "not ready: " + String.join(" ", pendingNodes));
               }
-              return late.isEmpty();
+              return pendingNodes.isEmpty();
             });
-    if (waited.isPresent()) {
+    if (timeoutMessage.isPresent()) {
       throw servers.notReady(
-          late.getFirst(), probe.whyNotStarted(late.getFirst()) + ", " + waited.get());
+          pendingNodes.getFirst(),
+          probe.whyNotStarted(pendingNodes.getFirst()) + ", " + timeoutMessage.get());
     }
   }
 
@@ -163,7 +164,7 @@ final class ClusterStart {
     }
   }
 
-  private String titles(List<String> nodes) {
+  private String roleNames(List<String> nodes) {
     return nodes.stream()
         .map(node -> store.roleOf(node).name())
         .distinct()
@@ -176,10 +177,10 @@ final class ClusterStart {
     Optional<String> unused =
         readiness.await(
             "setting up " + node + " (" + step.place() + ")",
-            step.within(),
+            step.retryTimeout(),
             () -> {
               problem.set(attempt(step, node));
-              return problem.get().isEmpty() || clock.nanos() >= step.within().toNanos();
+              return problem.get().isEmpty() || clock.nanos() >= step.retryTimeout().toNanos();
             });
     if (!problem.get().isEmpty()) {
       throw new ClusterFailed(
@@ -191,12 +192,14 @@ final class ClusterStart {
   private String attempt(SetupStep step, String node) {
     RequestDescription call = step.request();
     if (call.request() instanceof RequestTemplate.Command(List<TextTemplate> words)) {
-      Map<String, String> ofCluster = probe.cluster().ofServer(node).texts();
-      ofCluster.keySet().removeAll(Placeholders.values(probe.cluster().inside(node)).keySet());
-      ServerShell.Finished finished = shell.run(words.getFirst().with(ofCluster), node);
+      Map<String, String> clusterValues = probe.cluster().ofServer(node).asStrings();
+      clusterValues
+          .keySet()
+          .removeAll(Placeholders.values(probe.cluster().internal(node)).keySet());
+      ServerShell.FinishedCommand finished = shell.run(words.getFirst().with(clusterValues), node);
       return finished.succeeded() ? "" : finished.toString();
     }
-    RequestResult result = probe.ask(call, node, ServerShell.LIMIT);
+    RequestResult result = probe.ask(call, node, ServerShell.COMMAND_TIMEOUT);
     return call.isOk(result) ? "" : result.inWords();
   }
 }

@@ -51,7 +51,7 @@ public final class DescribedStoreAdapter implements StoreAdapter {
    * The maximum time for which requests are sent while the clock faults are verified; the
    * verification takes less.
    */
-  private static final Duration PROOF_LIMIT = Duration.ofMinutes(1);
+  private static final Duration CLOCK_PROOF_TIMEOUT = Duration.ofMinutes(1);
 
   private final StoreDescription store;
   private final Setup setup;
@@ -61,21 +61,21 @@ public final class DescribedStoreAdapter implements StoreAdapter {
   private final RequestSender sender;
   private final ServerProbe probe;
   private final ServerShell shell;
-  private final FaultCommandInjector ownFaults;
+  private final FaultCommandInjector faultInjector;
   private final RunningVersions versions;
   private final Optional<Members> members;
-  private final ServerOutputWatch output;
+  private final ServerOutputWatch outputWatch;
 
-  /** By the name of each role that has a leader. */
-  private final Map<String, LeaderWatch> leaders = new HashMap<>();
+  /** The leader watch of each role that has a leader, by role name. */
+  private final Map<String, LeaderWatch> leaderWatches = new HashMap<>();
 
   private final Optional<ClientPrograms> programs;
-  private final Optional<ClientProgramPool> clients;
-  private final UnaryOperator<Client> positions;
+  private final Optional<ClientProgramPool> clientPool;
+  private final UnaryOperator<Client> positionTracker;
   private final UnaryOperator<Client> guard = AnswerGuard.ofRun();
   private final RunKeys keys;
 
-  /** A spare that has joined is a node of that role. */
+  /** The current roles: a spare moves to the role that it joins. */
   private volatile Roles roles;
 
   /** The driver of the built-in client, which is created for the first client. */
@@ -84,11 +84,13 @@ public final class DescribedStoreAdapter implements StoreAdapter {
   private volatile Optional<MaintenanceWatch> maintenance = Optional.empty();
 
   /**
+   * Creates the adapter for prepared servers.
+   *
    * @param programs runs the client program, if the store has one
    */
   public DescribedStoreAdapter(
       Setup setup,
-      StoreWorld.Prepared prepared,
+      StoreWorld.PreparedServers prepared,
       Optional<ClientPrograms> programs,
       RunKeys keys,
       Time time) {
@@ -102,42 +104,43 @@ public final class DescribedStoreAdapter implements StoreAdapter {
     this.time = time;
     this.sender = new RequestSender(store.source().folder(), store.clients().connection().tls());
     this.probe = new ServerProbe(cluster, servers, sender);
-    this.shell = new ServerShell(servers::host, cluster.inside(), cluster.fromHere(), sender);
-    this.ownFaults = new FaultCommandInjector(store, shell);
+    this.shell = new ServerShell(servers::host, cluster.internal(), cluster.external(), sender);
+    this.faultInjector = new FaultCommandInjector(store, shell);
     this.versions = new RunningVersions(store, probe::serves, prepared.upgrade());
     this.members =
-        store.hitRoles().stream()
+        store.faultTargetRoles().stream()
             .filter(role -> role.requests().members().isPresent())
             .findFirst()
             .map(role -> new DescribedStoreMembers(role, cluster, sender, new RoleServers(role)));
-    this.output =
+    this.outputWatch =
         new ServerOutputWatch(
             store.profile().logFormat(),
             store.profile().logLines().triggers(),
             roles.nodes(role -> role.use() != NodeRole.Use.HELPER).stream()
                 .<Node>map(servers::node)
                 .toList());
-    store.hitRoles().stream()
+    store.faultTargetRoles().stream()
         .filter(role -> role.role().hasLeader())
         .forEach(role ->
-            leaders.put(
-                role.name(), new LeaderWatch(store.withSpares(role), leaderQuestion(role), time)));
-    this.clients =
+            leaderWatches.put(
+                role.name(), new LeaderWatch(store.nodesAndSpares(role), leaderQuery(role), time)));
+    this.clientPool =
         programs.map(it ->
             new ClientProgramPool(store.clients().program().orElseThrow(), cluster, it, time));
-    this.positions = PositionedClient.of(setup.workload(), time);
+    this.positionTracker = PositionedClient.of(setup.workload(), time);
   }
 
-  private List<String> hitNodes() {
-    return store.nodeRoles().nodes(NodeRole::isHit);
+  private List<String> faultTargetNodes() {
+    return store.nodeRoles().nodes(NodeRole::isFaultTarget);
   }
 
-  private LeaderWatch.Question leaderQuestion(RoleDescription role) {
+  private LeaderWatch.LeaderQuery leaderQuery(RoleDescription role) {
     return role.requests()
         .leads()
-        .<LeaderWatch.Question>map(
-            call -> node -> roles.of(node).isHit() ? probe.term(call, node) : OptionalLong.empty())
-        .orElse(output);
+        .<LeaderWatch.LeaderQuery>map(call ->
+            node ->
+                roles.roleOf(node).isFaultTarget() ? probe.term(call, node) : OptionalLong.empty())
+        .orElse(outputWatch);
   }
 
   @Override
@@ -152,23 +155,25 @@ public final class DescribedStoreAdapter implements StoreAdapter {
 
   @Override
   public boolean isReady() {
-    return withoutLeader().isEmpty();
+    return leaderlessRole().isEmpty();
   }
 
   @Override
   public String whyNotReady() {
-    return withoutLeader().orElse(store.mainRole()).place("leads")
+    return leaderlessRole().orElse(store.mainRole()).place("leads")
         + ": the request 'leads' succeeds on no server";
   }
 
-  private Optional<RoleDescription> withoutLeader() {
-    boolean waits =
+  private Optional<RoleDescription> leaderlessRole() {
+    boolean waitsForLeader =
         store.hasRoles()
             || !store.setup().isEmpty()
             || StoreWorld.of(setup.deployment().world()).waitsForLeader();
-    return store.hitRoles().stream()
+    return store.faultTargetRoles().stream()
         .filter(role ->
-            waits && role.requests().leads().isPresent() && primaries(role.name()).isEmpty())
+            waitsForLeader
+                && role.requests().leads().isPresent()
+                && primaries(role.name()).isEmpty())
         .findFirst();
   }
 
@@ -184,7 +189,7 @@ public final class DescribedStoreAdapter implements StoreAdapter {
     AtomicBoolean proven = new AtomicBoolean();
     Thread ignored = Thread.startVirtualThread(() -> sendRequestsUntil(proven));
     try {
-      return servers.prepareClocks(hitNodes());
+      return servers.prepareClocks(faultTargetNodes());
     } finally {
       proven.set(true);
     }
@@ -193,16 +198,16 @@ public final class DescribedStoreAdapter implements StoreAdapter {
   private void sendRequestsUntil(AtomicBoolean proven) {
     boolean ignored =
         Polling.until(
-            PROOF_LIMIT,
+            CLOCK_PROOF_TIMEOUT,
             () -> {
-              hitNodes().forEach(probe::sendAnyRequest);
+              faultTargetNodes().forEach(probe::sendAnyRequest);
               return proven.get();
             });
   }
 
   @Override
   public Optional<CustomFaults> customFaults() {
-    return Optional.of(ownFaults);
+    return Optional.of(faultInjector);
   }
 
   @Override
@@ -217,22 +222,28 @@ public final class DescribedStoreAdapter implements StoreAdapter {
             store
                 .clients()
                 .driver()
-                .map(it -> it.connect(cluster, cluster.ofClients(), keys.prefix(), time)));
+                .map(
+                    it -> it.connect(cluster, cluster.clientFacingServers(), keys.prefix(), time)));
     Client client =
         driver
             .map(it -> it.open(process))
-            .or(() -> clients.map(pool -> new ExternalProgramClient(pool, process)))
-            .orElseGet(
-                () -> new DescribedStoreClient(store, cluster.ofClients(), sender, process, time));
-    return positions.apply(guard.apply(keys.around(withState(client, process))));
+            .or(() -> clientPool.map(pool -> new ExternalProgramClient(pool, process)))
+            .orElseGet(() ->
+                new DescribedStoreClient(
+                    store, cluster.clientFacingServers(), sender, process, time));
+    return positionTracker.apply(guard.apply(keys.wrap(withState(client, process))));
   }
 
-  /** Sends the request {@code state} itself, whatever the kind of the client. */
+  /**
+   * Wraps a client so that Minos itself sends the request {@code state}, whatever kind of client
+   * the store has.
+   */
   private Client withState(Client client, int process) {
     if (store.clients().state().isEmpty()) {
       return client;
     }
-    Client requests = new DescribedStoreClient(store, cluster.ofClients(), sender, process, time);
+    Client requests =
+        new DescribedStoreClient(store, cluster.clientFacingServers(), sender, process, time);
     return new Client() {
       @Override
       public void invoke(Op op, Consumer<Completion> done) {
@@ -290,41 +301,44 @@ public final class DescribedStoreAdapter implements StoreAdapter {
 
   @Override
   public List<String> primaries(String role) {
-    return Optional.ofNullable(leaders.get(role)).map(LeaderWatch::leaders).orElse(List.of());
+    return Optional.ofNullable(leaderWatches.get(role)).map(LeaderWatch::leaders).orElse(List.of());
   }
 
   @Override
   public void watch(Consumer<StoreEvent> listener) {
-    mainLeader()
+    mainLeaderWatch()
         .ifPresent(watch ->
             watch.onClaim(node -> listener.accept(new StoreEvent(StoreEvent.Kind.LEADER, node))));
     MaintenanceWatch watch = new MaintenanceWatch(time, listener);
     maintenance = Optional.of(watch);
-    output.watch(
+    outputWatch.watch(
         event -> {
           if (event.kind() == StoreEvent.Kind.LEADER) {
-            leaders.values().forEach(each -> each.askNow(event.node()));
+            leaderWatches.values().forEach(each -> each.pollNow(event.node()));
           } else {
             listener.accept(event);
           }
         },
-        watch::read);
-    for (String node : hitNodes()) {
+        watch::onOutputLine);
+    for (String node : faultTargetNodes()) {
       ServerFiles files = store.roleOf(node).server().files();
       if (!files.stored().isEmpty() && servers.host(node).isEmpty() && store.attached().isEmpty()) {
-        watch.follow(cluster.inside(node), files.layout(cluster.inside(node)));
+        watch.watchFiles(cluster.internal(node), files.layout(cluster.internal(node)));
       }
     }
   }
 
-  private Optional<LeaderWatch> mainLeader() {
-    return Optional.ofNullable(leaders.get(store.mainRole().name()));
+  private Optional<LeaderWatch> mainLeaderWatch() {
+    return Optional.ofNullable(leaderWatches.get(store.mainRole().name()));
   }
 
-  /** Needless if the servers log their roles, since each such line makes Minos ask. */
+  /**
+   * Polls for the leader more often. Not needed if the servers log their roles, since each such
+   * line triggers a poll.
+   */
   @Override
   public void expectElection() {
-    mainLeader().filter(any -> !output.hasRoles()).ifPresent(LeaderWatch::hurry);
+    mainLeaderWatch().filter(any -> !outputWatch.hasRoles()).ifPresent(LeaderWatch::pollFaster);
   }
 
   @Override
@@ -335,9 +349,9 @@ public final class DescribedStoreAdapter implements StoreAdapter {
   @Override
   public void close() {
     if (store.attached().isPresent() || !setup.keep()) {
-      ownFaults.healRest();
+      faultInjector.healRemaining();
     }
-    leaders.values().forEach(LeaderWatch::close);
+    leaderWatches.values().forEach(LeaderWatch::close);
     maintenance.ifPresent(MaintenanceWatch::close);
     programs.ifPresent(ClientPrograms::close);
     driver.ifPresent(StoreDriver::close);
@@ -356,7 +370,7 @@ public final class DescribedStoreAdapter implements StoreAdapter {
     public void start(String node) throws FaultNotInjected {
       servers.node(node).keepDown(false);
       servers.node(node).start();
-      roles = roles.moving(node, role.name());
+      roles = roles.withNodeMoved(node, role.name());
     }
 
     @Override
@@ -366,7 +380,7 @@ public final class DescribedStoreAdapter implements StoreAdapter {
 
     @Override
     public Optional<List<String>> leaders() {
-      return Optional.ofNullable(leaders.get(role.name())).map(LeaderWatch::leaders);
+      return Optional.ofNullable(leaderWatches.get(role.name())).map(LeaderWatch::leaders);
     }
   }
 }

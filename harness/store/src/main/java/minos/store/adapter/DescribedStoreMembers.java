@@ -25,21 +25,21 @@ import minos.time.Polling;
  * other.
  */
 final class DescribedStoreMembers implements Members {
-  private static final Duration EFFECT_LIMIT = Duration.ofSeconds(10);
+  private static final Duration CHANGE_TIMEOUT = Duration.ofSeconds(10);
 
-  private final MembershipRequests calls;
+  private final MembershipRequests requests;
   private final List<String> nodes;
   private final MembershipRequestSender sender;
   private final Servers servers;
 
   /** The spare nodes that have not been started, in their order. */
-  private final List<String> waiting = new ArrayList<>();
+  private final List<String> unstartedSpares = new ArrayList<>();
 
   /** The nodes that may be learners: a request whose answer was lost may have succeeded. */
   private final Set<String> learners = new HashSet<>();
 
   /** The voters according to the requests that have succeeded. */
-  private final SortedSet<String> known = new TreeSet<>();
+  private final SortedSet<String> knownVoters = new TreeSet<>();
 
   /** The running servers. */
   interface Servers {
@@ -48,19 +48,22 @@ final class DescribedStoreMembers implements Members {
 
     boolean serves(String node);
 
-    /** Those that claim to lead, the latest first; empty if the store does not tell. */
+    /**
+     * The nodes that claim to lead, the latest first; empty if the store does not report its
+     * leader.
+     */
     Optional<List<String>> leaders();
   }
 
   DescribedStoreMembers(
       RoleDescription role, ClusterPlaceholders cluster, RequestSender sender, Servers servers) {
-    this.nodes = cluster.store().withSpares(role);
-    this.calls = role.requests().members().orElseThrow();
+    this.nodes = cluster.store().nodesAndSpares(role);
+    this.requests = role.requests().members().orElseThrow();
     this.sender = new MembershipRequestSender(role, cluster, sender);
     this.servers = servers;
-    known.addAll(role.nodes());
-    waiting.addAll(nodes);
-    waiting.removeAll(known);
+    knownVoters.addAll(role.nodes());
+    unstartedSpares.addAll(nodes);
+    unstartedSpares.removeAll(knownVoters);
   }
 
   /**
@@ -69,50 +72,56 @@ final class DescribedStoreMembers implements Members {
    */
   @Override
   public synchronized SortedSet<String> voters() throws FaultNotInjected {
-    if (calls.areAutomatic()) {
+    if (requests.areAutomatic()) {
       return new TreeSet<>(nodes.stream().filter(servers::serves).toList());
     }
-    return calls.list().isEmpty() ? new TreeSet<>(known) : sender.list(calls.list().get());
+    return requests.list().isEmpty()
+        ? new TreeSet<>(knownVoters)
+        : sender.list(requests.list().get());
   }
 
   @Override
   public synchronized List<String> expected(List<String> all) {
-    return all.stream().filter(node -> nodes.contains(node) && !waiting.contains(node)).toList();
+    return all.stream()
+        .filter(node -> nodes.contains(node) && !unstartedSpares.contains(node))
+        .toList();
   }
 
   @Override
   public synchronized List<String> spares() {
-    return List.copyOf(waiting);
+    return List.copyOf(unstartedSpares);
   }
 
   @Override
   public boolean mustJoinBeforeStart() {
-    return !calls.areAutomatic();
+    return !requests.areAutomatic();
   }
 
   /**
+   * Requests the changes in order, and describes the outcome of each.
+   *
    * @throws FaultNotInjected if the store has refused all changes
    */
   @Override
   public synchronized List<String> ask(List<Wish> wishes) throws FaultNotInjected {
     List<String> outcomes = new ArrayList<>();
-    boolean isAnyDone = calls.areAutomatic();
+    boolean isAnyDone = requests.areAutomatic();
     for (Wish wish : wishes) {
       switch (wish) {
         case Wish.Add(String node) -> isAnyDone |= add(node, outcomes);
-        case Wish.Remove(List<String> some) -> {
-          for (String node : some) {
-            isAnyDone |= change(node, Change.REMOVE, outcomes);
+        case Wish.Remove(List<String> targets) -> {
+          for (String node : targets) {
+            isAnyDone |= tryChange(node, Change.REMOVE, outcomes);
           }
         }
-        case Wish.Learn(List<String> some) -> {
-          learners.addAll(some);
-          for (String node : some) {
-            isAnyDone |= change(node, Change.ADD_LEARNER, outcomes);
+        case Wish.Learn(List<String> targets) -> {
+          learners.addAll(targets);
+          for (String node : targets) {
+            isAnyDone |= tryChange(node, Change.ADD_LEARNER, outcomes);
           }
         }
         case Wish.Transfer(String node) ->
-            isAnyDone |= change(successor(node), Change.TRANSFER, outcomes);
+            isAnyDone |= tryChange(successor(node), Change.TRANSFER, outcomes);
       }
     }
     if (!isAnyDone) {
@@ -122,15 +131,18 @@ final class DescribedStoreMembers implements Members {
   }
 
   private boolean add(String node, List<String> outcomes) {
-    boolean needsPromotion = learners.contains(node) && calls.has(Change.PROMOTE);
-    return (needsPromotion && change(node, Change.PROMOTE, outcomes))
-        || change(node, Change.ADD, outcomes);
+    boolean needsPromotion = learners.contains(node) && requests.has(Change.PROMOTE);
+    return (needsPromotion && tryChange(node, Change.PROMOTE, outcomes))
+        || tryChange(node, Change.ADD, outcomes);
   }
 
-  /** A transfer to the leader would do nothing, so then it hands over to another member. */
+  /**
+   * Returns the target of a leadership transfer: the given node, or another member if that node
+   * already leads.
+   */
   private String successor(String node) {
     return leads(node).orElse(false)
-        ? known.stream().filter(other -> !other.equals(node)).findFirst().orElse(node)
+        ? knownVoters.stream().filter(other -> !other.equals(node)).findFirst().orElse(node)
         : node;
   }
 
@@ -138,50 +150,55 @@ final class DescribedStoreMembers implements Members {
     return servers.leaders().map(leaders -> leaders.indexOf(node) == 0);
   }
 
-  private boolean change(String node, Change change, List<String> outcomes) {
-    String what = change.label() + " " + node + ": ";
+  private boolean tryChange(String node, Change change, List<String> outcomes) {
+    String prefix = change.label() + " " + node + ": ";
     try {
-      String done = calls.areAutomatic() ? "servers join by themselves" : request(node, change);
+      String outcome =
+          requests.areAutomatic() ? "servers join by themselves" : request(node, change);
       switch (change) {
-        case ADD, PROMOTE -> added(node);
+        case ADD, PROMOTE -> completeAddition(node);
         case REMOVE -> {
-          known.remove(node);
+          knownVoters.remove(node);
           learners.remove(node);
           requireListed(node, false);
         }
         case ADD_LEARNER -> requireListed(node, false);
         case TRANSFER -> {
-          if (!Polling.until(EFFECT_LIMIT, () -> leads(node).orElse(true))) {
+          if (!Polling.until(CHANGE_TIMEOUT, () -> leads(node).orElse(true))) {
             throw new FaultNotInjected("accepted, but it does not lead");
           }
         }
       }
-      outcomes.add(what + done);
+      outcomes.add(prefix + outcome);
       return true;
     } catch (FaultNotInjected e) {
-      outcomes.add(what + e.getMessage());
+      outcomes.add(prefix + e.getMessage());
       return false;
     }
   }
 
-  /** Other nodes may be down when they are added, as after a wipe, and be listed only later. */
-  private void added(String node) throws FaultNotInjected {
-    known.add(node);
-    if (waiting.remove(node)) {
+  /**
+   * Records a new voter; a spare is also started and must then be listed. Other nodes may be down
+   * when they are added, as after a wipe, and be listed only later.
+   */
+  private void completeAddition(String node) throws FaultNotInjected {
+    knownVoters.add(node);
+    if (unstartedSpares.remove(node)) {
       servers.start(node);
       sender.include(node);
-      // Until then it is a voter that cannot vote, which the next fault would not expect.
-      boolean unused = Polling.untilAnswered(EFFECT_LIMIT, () -> servers.serves(node));
+      // Until the node serves, it is a voter that cannot vote, which the next fault would not
+      // expect.
+      boolean unused = Polling.untilAnswered(CHANGE_TIMEOUT, () -> servers.serves(node));
       requireListed(node, true);
     }
   }
 
   private void requireListed(String node, boolean isVoter) throws FaultNotInjected {
-    Predicate<Set<String>> wanted = voters -> voters.contains(node) == isVoter;
-    if (calls
+    Predicate<Set<String>> isAsExpected = voters -> voters.contains(node) == isVoter;
+    if (requests
         .list()
-        .flatMap(list -> sender.awaitList(list, wanted))
-        .filter(wanted.negate())
+        .flatMap(list -> sender.awaitList(list, isAsExpected))
+        .filter(isAsExpected.negate())
         .isPresent()) {
       throw new FaultNotInjected(
           "accepted, but 'list' " + (isVoter ? "does not name it" : "names it as a voter"));
@@ -189,22 +206,25 @@ final class DescribedStoreMembers implements Members {
   }
 
   /**
-   * A change may cause an election, in which its own answer is lost and the next change is refused.
-   * So if no server accepts it, the list of voters decides, or it gets a second try.
+   * Sends a membership change. A change may cause an election, in which its own answer is lost and
+   * the next change is refused. So if no server accepts the change, it is sent once more unless the
+   * list of voters shows that it took effect.
    */
   private String request(String node, Change change) throws FaultNotInjected {
-    RequestDescription request = Objects.requireNonNull(calls.changes().get(change));
+    RequestDescription request = Objects.requireNonNull(requests.changes().get(change));
     try {
       return "done by " + sender.change(request, node);
     } catch (FaultNotInjected refusal) {
       boolean isVoter =
-          calls
+          requests
               .list()
               .flatMap(list -> sender.awaitList(list, any -> true))
               .orElseThrow(() -> refusal)
               .contains(node);
       boolean isDone =
-          isVoter ? change == Change.ADD && waiting.contains(node) : change == Change.REMOVE;
+          isVoter
+              ? change == Change.ADD && unstartedSpares.contains(node)
+              : change == Change.REMOVE;
       return isDone ? "done according to the list" : "done by " + sender.change(request, node);
     }
   }

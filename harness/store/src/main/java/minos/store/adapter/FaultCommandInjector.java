@@ -25,26 +25,29 @@ final class FaultCommandInjector implements CustomFaults {
    * The time limit for the proof of a fault, since many stores confirm a request at once and carry
    * it out later.
    */
-  private static final Duration PROOF_LIMIT = Duration.ofSeconds(10);
+  private static final Duration PROOF_TIMEOUT = Duration.ofSeconds(10);
 
   private static final MinosLog LOG = MinosLog.of(FaultCommandInjector.class);
 
   private final StoreDescription store;
   private final ServerShell shell;
-  private final Set<Unhealed> unhealed = ConcurrentHashMap.newKeySet();
+  private final Set<PendingHeal> pendingHeals = ConcurrentHashMap.newKeySet();
 
-  private record Unhealed(TextTemplate heal, String node) {}
+  private record PendingHeal(TextTemplate heal, String node) {}
 
   FaultCommandInjector(StoreDescription store, ServerShell shell) {
     this.store = store;
     this.shell = shell;
   }
 
-  /** Heals what an aborted run has left, since a command may have changed more than the server. */
-  void healRest() {
-    for (Unhealed each : List.copyOf(unhealed)) {
+  /**
+   * Heals the faults that an aborted run has left, since a command may have changed things outside
+   * the server.
+   */
+  void healRemaining() {
+    for (PendingHeal each : List.copyOf(pendingHeals)) {
       try {
-        if (unhealed.remove(each)) {
+        if (pendingHeals.remove(each)) {
           LOG.warn("{}", runHeal(each));
         }
       } catch (FaultNotInjected e) {
@@ -53,60 +56,60 @@ final class FaultCommandInjector implements CustomFaults {
     }
   }
 
-  private String runHeal(Unhealed fault) throws FaultNotInjected {
-    String seen = evidence(shell.run(fault.heal, fault.node), fault.node);
-    unhealed.remove(fault);
+  private String runHeal(PendingHeal fault) throws FaultNotInjected {
+    String observations = evidence(shell.run(fault.heal, fault.node), fault.node);
+    pendingHeals.remove(fault);
     shell.removePendingHeal(fault.heal, fault.node);
-    return seen;
+    return observations;
   }
 
   @Override
   public Evidence inject(String fault, Node node) throws FaultNotInjected {
-    FaultCommand described = described(fault, node);
-    if (described.heal().isPresent()) {
-      shell.addPendingHeal(described.heal().get(), node.name());
-      unhealed.add(new Unhealed(described.heal().get(), node.name()));
+    FaultCommand faultCommand = faultCommand(fault, node);
+    if (faultCommand.heal().isPresent()) {
+      shell.addPendingHeal(faultCommand.heal().get(), node.name());
+      pendingHeals.add(new PendingHeal(faultCommand.heal().get(), node.name()));
     }
-    if (described.crashes()) {
+    if (faultCommand.mayCrashServer()) {
       node.mayEnd(true);
     }
-    List<String> seen =
+    List<String> observations =
         new ArrayList<>(
-            List.of(evidence(shell.run(described.command(), node.name()), node.name())));
-    if (described.proof().isPresent()) {
-      seen.add(proven(described.proof().get(), node));
+            List.of(evidence(shell.run(faultCommand.command(), node.name()), node.name())));
+    if (faultCommand.proof().isPresent()) {
+      observations.add(awaitProof(faultCommand.proof().get(), node));
     }
-    return new Evidence(seen);
+    return new Evidence(observations);
   }
 
   @Override
   public Evidence heal(String fault, Node node) throws FaultNotInjected {
-    FaultCommand described = described(fault, node);
-    List<String> seen = new ArrayList<>();
-    if (described.crashes()) {
+    FaultCommand faultCommand = faultCommand(fault, node);
+    List<String> observations = new ArrayList<>();
+    if (faultCommand.mayCrashServer()) {
       node.start();
       node.mayEnd(false);
-      seen.add(node.name() + ": " + node.state());
+      observations.add(node.name() + ": " + node.state());
     }
-    Optional<TextTemplate> heal = described.heal();
-    seen.add(
+    Optional<TextTemplate> heal = faultCommand.heal();
+    observations.add(
         heal.isPresent()
-            ? runHeal(new Unhealed(heal.get(), node.name()))
+            ? runHeal(new PendingHeal(heal.get(), node.name()))
             : node.name() + ": " + fault + " has ended");
-    return new Evidence(seen);
+    return new Evidence(observations);
   }
 
-  private FaultCommand described(String fault, Node node) throws FaultNotInjected {
+  private FaultCommand faultCommand(String fault, Node node) throws FaultNotInjected {
     return Optional.ofNullable(store.roleOf(node.name()).requests().faults().get(fault))
         .orElseThrow(
             () -> new FaultNotInjected("the role of " + node.name() + " does not define " + fault));
   }
 
-  private String proven(TextTemplate proof, Node node) throws FaultNotInjected {
-    ServerShell.Finished[] last = {shell.run(proof, node.name())};
+  private String awaitProof(TextTemplate proof, Node node) throws FaultNotInjected {
+    ServerShell.FinishedCommand[] last = {shell.run(proof, node.name())};
     boolean unused =
         Polling.until(
-            PROOF_LIMIT,
+            PROOF_TIMEOUT,
             () -> {
               if (!last[0].succeeded()) {
                 last[0] = shell.run(proof, node.name());
@@ -116,7 +119,7 @@ final class FaultCommandInjector implements CustomFaults {
     return "proof: " + evidence(last[0], node.name());
   }
 
-  private static String evidence(ServerShell.Finished command, String node)
+  private static String evidence(ServerShell.FinishedCommand command, String node)
       throws FaultNotInjected {
     if (!command.succeeded()) {
       throw new FaultNotInjected(node + ": " + command);

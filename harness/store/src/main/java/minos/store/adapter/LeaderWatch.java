@@ -13,51 +13,58 @@ import minos.time.Polling;
 import minos.time.Time;
 
 /**
- * Knows at any time which servers claim to lead. Each server is asked again and again on a thread
- * of its own, so that neither a slow request nor a paused server keeps a fault from finding the
- * leader.
+ * Tracks which servers claim to lead. Each server is polled on its own thread, so that neither a
+ * slow request nor a paused server keeps a fault from finding the leader.
  */
 final class LeaderWatch implements AutoCloseable {
   private static final long PAUSE_MIN_NANOS = 100_000_000;
-  private static final long HURRIED_PAUSE_NANOS = 10_000_000;
+  private static final long FAST_PAUSE_NANOS = 10_000_000;
   private static final long PAUSE_MAX_NANOS = 3_000_000_000L;
 
-  /** A claim ends if its server takes longer to repeat it, and three times as long as before. */
+  /**
+   * A claim expires when a poll has been unanswered for longer than both this time and three times
+   * the server's usual latency.
+   */
   private static final long OVERDUE_NANOS = 1_000_000_000;
 
-  private static final Duration FIRST_ANSWER_LIMIT = Duration.ofSeconds(5);
+  private static final Duration FIRST_ANSWER_TIMEOUT = Duration.ofSeconds(5);
 
   private final List<Server> servers;
-  private final Question question;
+  private final LeaderQuery query;
   private final Time time;
   private volatile boolean closed;
-  private volatile long hurriesUntil;
+  private volatile long fastPollingUntil;
   private volatile Consumer<String> onClaim = node -> {};
-  private boolean hasBegun;
+  private boolean hasStarted;
 
   /** Asks a server whether it leads; may block. */
-  interface Question {
-    /** The term that it leads, or 0 if it names none; empty if it does not lead. */
+  interface LeaderQuery {
+    /**
+     * Returns the term in which the server leads, or 0 if it reports no term; empty if it does not
+     * lead.
+     */
     OptionalLong term(String node);
   }
 
   /**
-   * @param since when the server began to lead, which decides between equal terms
+   * A server's claim to be the leader.
+   *
+   * @param since when the server began to lead, which breaks ties between equal terms
    */
   private record Claim(String node, long term, long since) {}
 
-  LeaderWatch(List<String> nodes, Question question, Time time) {
+  LeaderWatch(List<String> nodes, LeaderQuery query, Time time) {
     this.servers = nodes.stream().map(Server::new).toList();
-    this.question = question;
+    this.query = query;
     this.time = time;
   }
 
   /**
-   * The servers that claim to lead, the one with the highest term first: that of a deposed leader
-   * is lower. Only the first call waits for answers.
+   * The servers that claim to lead, highest term first, since a deposed leader has a lower term.
+   * Only the first call waits for answers.
    */
   List<String> leaders() {
-    begin();
+    ensureStarted();
     return claims()
         .sorted(Comparator.comparingLong(Claim::term).thenComparingLong(Claim::since).reversed())
         .map(Claim::node)
@@ -68,44 +75,44 @@ final class LeaderWatch implements AutoCloseable {
     return servers.stream().flatMap(server -> server.claim().stream());
   }
 
-  private synchronized void begin() {
-    if (!hasBegun) {
-      hasBegun = true;
+  private synchronized void ensureStarted() {
+    if (!hasStarted) {
+      hasStarted = true;
       servers.forEach(server -> Thread.ofVirtual().start(server::watch));
       boolean unused =
-          Polling.until(FIRST_ANSWER_LIMIT, () -> servers.stream().allMatch(Server::hasAnswered));
+          Polling.until(FIRST_ANSWER_TIMEOUT, () -> servers.stream().allMatch(Server::hasAnswered));
     }
   }
 
-  /** Sets who hears of each server that begins or ends to lead, on any thread. */
+  /** Sets the listener that is called, on any thread, when a server starts or stops leading. */
   void onClaim(Consumer<String> listener) {
     onClaim = listener;
   }
 
-  /** Asks a server without waiting for its turn. */
-  void askNow(String node) {
+  /** Polls a server at once. */
+  void pollNow(String node) {
     servers.stream()
         .filter(server -> server.node.equals(node))
-        .forEach(server -> server.turn.release());
+        .forEach(server -> server.wakeUp.release());
   }
 
-  /** Asks the servers that do not lead more often, for the next moment. */
-  void hurry() {
-    hurriesUntil = time.nanos() + PAUSE_MIN_NANOS;
+  /** Polls the servers that do not lead more often, for a short time. */
+  void pollFaster() {
+    fastPollingUntil = time.nanos() + PAUSE_MIN_NANOS;
   }
 
   @Override
   public void close() {
     closed = true;
-    servers.forEach(server -> server.turn.release());
+    servers.forEach(server -> server.wakeUp.release());
   }
 
   private final class Server {
     private final String node;
-    private final Semaphore turn = new Semaphore(0);
+    private final Semaphore wakeUp = new Semaphore(0);
     private Optional<Claim> claim = Optional.empty();
     private OptionalLong askedAt = OptionalLong.empty();
-    private long answerNanos = -1;
+    private long latencyNanos = -1;
 
     Server(String node) {
       this.node = node;
@@ -114,15 +121,15 @@ final class LeaderWatch implements AutoCloseable {
     void watch() {
       try {
         while (!closed) {
-          boolean led = claim().isPresent();
-          asked();
-          OptionalLong term = question.term(node);
-          answered(term);
-          if (led != term.isPresent()) {
+          boolean wasLeader = claim().isPresent();
+          recordPollStart();
+          OptionalLong term = query.term(node);
+          recordAnswer(term);
+          if (wasLeader != term.isPresent()) {
             onClaim.accept(node);
           }
-          boolean unused = turn.tryAcquire(pauseNanos(), TimeUnit.NANOSECONDS);
-          turn.drainPermits();
+          boolean unused = wakeUp.tryAcquire(pauseNanos(), TimeUnit.NANOSECONDS);
+          wakeUp.drainPermits();
         }
       } catch (InterruptedException e) {
         Thread.currentThread().interrupt();
@@ -130,25 +137,26 @@ final class LeaderWatch implements AutoCloseable {
     }
 
     /**
-     * Slow questions cost the machine much, so followers get fewer of them while a server leads.
+     * Returns the time until the next poll. Slow polls are expensive, so followers are polled less
+     * often while there is a leader.
      */
     private long pauseNanos() {
-      if (time.nanos() < hurriesUntil && claim().isEmpty()) {
-        return Math.clamp(2 * answerNanos(), HURRIED_PAUSE_NANOS, PAUSE_MAX_NANOS);
+      if (time.nanos() < fastPollingUntil && claim().isEmpty()) {
+        return Math.clamp(2 * latencyNanos(), FAST_PAUSE_NANOS, PAUSE_MAX_NANOS);
       }
-      boolean matters = claim().isPresent() || claims().findAny().isEmpty();
-      return Math.clamp(answerNanos() * (matters ? 1 : 5), PAUSE_MIN_NANOS, PAUSE_MAX_NANOS);
+      boolean isUrgent = claim().isPresent() || claims().findAny().isEmpty();
+      return Math.clamp(latencyNanos() * (isUrgent ? 1 : 5), PAUSE_MIN_NANOS, PAUSE_MAX_NANOS);
     }
 
-    private synchronized void asked() {
+    private synchronized void recordPollStart() {
       askedAt = OptionalLong.of(time.nanos());
     }
 
-    private synchronized void answered(OptionalLong term) {
+    private synchronized void recordAnswer(OptionalLong term) {
       long now = time.nanos();
-      long took = now - askedAt.orElse(now);
-      // An answer that a fault has held up says nothing about what questions cost.
-      answerNanos = answerNanos < 0 ? took : Math.min(took, 2 * answerNanos);
+      long elapsedNanos = now - askedAt.orElse(now);
+      // An answer that a fault has delayed says nothing about the cost of a poll.
+      latencyNanos = latencyNanos < 0 ? elapsedNanos : Math.min(elapsedNanos, 2 * latencyNanos);
       askedAt = OptionalLong.empty();
       long since = claim.map(Claim::since).orElse(now);
       claim =
@@ -160,16 +168,16 @@ final class LeaderWatch implements AutoCloseable {
     synchronized Optional<Claim> claim() {
       boolean isOverdue =
           askedAt.isPresent()
-              && time.nanos() - askedAt.getAsLong() > Math.max(OVERDUE_NANOS, 3 * answerNanos);
+              && time.nanos() - askedAt.getAsLong() > Math.max(OVERDUE_NANOS, 3 * latencyNanos);
       return isOverdue ? Optional.empty() : claim;
     }
 
-    private synchronized long answerNanos() {
-      return answerNanos;
+    private synchronized long latencyNanos() {
+      return latencyNanos;
     }
 
     boolean hasAnswered() {
-      return answerNanos() >= 0;
+      return latencyNanos() >= 0;
     }
   }
 }

@@ -25,18 +25,19 @@ import minos.time.Polling;
 import minos.time.Time;
 
 /**
- * Notices that servers take and install snapshots, begin log files and compact: by the usual words
- * in their output, and by their {@code files} if these are on this machine. Thread-safe.
+ * Detects when servers take or install snapshots, roll their logs, or compact. Looks for the usual
+ * phrases in their output, and watches their {@code files} if these are on this machine.
+ * Thread-safe.
  */
 final class MaintenanceWatch implements AutoCloseable {
-  private static final Duration POLL = Duration.ofMillis(100);
+  private static final Duration POLL_INTERVAL = Duration.ofMillis(100);
   private static final Predicate<String> MAY_MATCH =
       new KeywordFilter(
           "snapshot", "compact", "segment", "saved on disk", "resync", "rewrite", "checkpoint");
   private static final Pattern NOT_DONE = pattern("fail|error|skip|reject|ignor|cancel|\\bnot?\\b");
 
-  /** The first that is found in a line counts. */
-  private static final List<Map.Entry<Kind, Pattern>> LINES =
+  /** The first pattern that matches a line wins. */
+  private static final List<Map.Entry<Kind, Pattern>> EVENT_PATTERNS =
       List.of(
           Map.entry(
               Kind.SNAPSHOT_INSTALL,
@@ -59,13 +60,20 @@ final class MaintenanceWatch implements AutoCloseable {
                   "\\bcompacted\\b|finished (\\S+ )?compaction|compaction"
                       + " (done|finished|complete)|aof rewrite finished")));
 
-  /** Stores write several lines about one event, and a transfer takes a while. */
-  private static final Map<Kind, Duration> SAME_EVENT =
-      Map.of(Kind.SNAPSHOT_INSTALL, Duration.ofSeconds(2), Kind.SNAPSHOT, POLL.multipliedBy(2));
+  /**
+   * Reports within this time count as one event: stores write several lines per event, and a
+   * transfer takes a while.
+   */
+  private static final Map<Kind, Duration> DEBOUNCE_TIMES =
+      Map.of(
+          Kind.SNAPSHOT_INSTALL,
+          Duration.ofSeconds(2),
+          Kind.SNAPSHOT,
+          POLL_INTERVAL.multipliedBy(2));
 
   private final Time time;
   private final Consumer<StoreEvent> listener;
-  private final Map<StoreEvent, Long> latest = new HashMap<>();
+  private final Map<StoreEvent, Long> lastReportNanos = new HashMap<>();
   private volatile boolean closed;
 
   MaintenanceWatch(Time time, Consumer<StoreEvent> listener) {
@@ -77,40 +85,41 @@ final class MaintenanceWatch implements AutoCloseable {
     return Pattern.compile(text, Pattern.CASE_INSENSITIVE);
   }
 
-  /** What a line of a server's output says has happened. */
+  /** Returns the event that a line of server output reports, if any. */
   static Optional<Kind> kindOf(String line) {
     return MAY_MATCH.test(line) && !NOT_DONE.matcher(line).find()
-        ? LINES.stream()
+        ? EVENT_PATTERNS.stream()
             .filter(it -> it.getValue().matcher(line).find())
             .map(Map.Entry::getKey)
             .findFirst()
         : Optional.empty();
   }
 
-  void read(String node, String line) {
+  void onOutputLine(String node, String line) {
     kindOf(line).ifPresent(kind -> report(new StoreEvent(kind, node)));
   }
 
   private synchronized void report(StoreEvent event) {
     long now = time.nanos();
-    Long before = latest.get(event);
-    if (before == null || now - before > SAME_EVENT.getOrDefault(event.kind(), POLL).toNanos()) {
-      latest.put(event, now);
+    Long before = lastReportNanos.get(event);
+    if (before == null
+        || now - before > DEBOUNCE_TIMES.getOrDefault(event.kind(), POLL_INTERVAL).toNanos()) {
+      lastReportNanos.put(event, now);
       listener.accept(event);
     }
   }
 
-  /** Looks at the files of a server until it is closed. */
-  void follow(ServerLocation server, BiPredicate<StoredFiles.Kind, String> layout) {
+  /** Polls the files of a server until this watch is closed. */
+  void watchFiles(ServerLocation server, BiPredicate<StoredFiles.Kind, String> layout) {
     Thread unused =
         Thread.startVirtualThread(() -> {
           Optional<Listing> before = Listing.of(server.data(), layout);
           while (!closed) {
-            Polling.pause(POLL);
+            Polling.pause(POLL_INTERVAL);
             Optional<Listing> now = Listing.of(server.data(), layout);
             if (before.isPresent() && now.isPresent()) {
               now.get()
-                  .since(before.get())
+                  .eventsSince(before.get())
                   .forEach(kind -> report(new StoreEvent(kind, server.node())));
             }
             before = now.isPresent() ? now : before;
@@ -122,7 +131,7 @@ final class MaintenanceWatch implements AutoCloseable {
    * The files of a server, each with its identity: a store may rename a new file over the old one.
    */
   record Listing(Map<Path, String> logs, Map<Path, String> snapshots) {
-    /** Empty if a file has vanished meanwhile. */
+    /** Lists the files in a folder; empty if a file vanishes during the listing. */
     static Optional<Listing> of(Path folder, BiPredicate<StoredFiles.Kind, String> layout) {
       Listing listing = new Listing(new HashMap<>(), new HashMap<>());
       try (Stream<Path> all = Files.walk(folder)) {
@@ -139,7 +148,7 @@ final class MaintenanceWatch implements AutoCloseable {
       }
     }
 
-    List<Kind> since(Listing before) {
+    List<Kind> eventsSince(Listing before) {
       List<Kind> events = new ArrayList<>();
       if (!before.snapshots.entrySet().containsAll(snapshots.entrySet())) {
         events.add(Kind.SNAPSHOT);

@@ -25,75 +25,83 @@ import minos.time.Polling;
 
 /** Sends a request about the members to one server after the other, until one accepts it. */
 final class MembershipRequestSender {
-  private static final Duration PATIENCE = Duration.ofSeconds(5);
+  private static final Duration TIMEOUT = Duration.ofSeconds(5);
 
   private final ClusterPlaceholders cluster;
   private final RequestSender sender;
 
   /** For each node, the name that its server has in the store. */
-  private final Map<String, String> names = new LinkedHashMap<>();
+  private final Map<String, String> memberNames = new LinkedHashMap<>();
 
-  /** The last that accepted is first: one that is down or cut off costs the whole patience. */
-  private final List<String> order;
+  /**
+   * The order in which servers are tried. The last server that accepted comes first, since a server
+   * that is down or cut off costs a whole timeout.
+   */
+  private final List<String> serverOrder;
 
   private record Accepted(String node, String text) {}
 
   MembershipRequestSender(RoleDescription role, ClusterPlaceholders cluster, RequestSender sender) {
     this.cluster = cluster;
     this.sender = sender;
-    this.order = new ArrayList<>(role.nodes());
-    cluster.store().withSpares(role).forEach(node -> names.put(node, cluster.member(node)));
+    this.serverOrder = new ArrayList<>(role.nodes());
+    cluster
+        .store()
+        .nodesAndSpares(role)
+        .forEach(node -> memberNames.put(node, cluster.memberName(node)));
   }
 
-  /** Asks a spare, too, from now on. */
+  /** Adds a spare to the servers that receive requests. */
   void include(String node) {
-    order.add(node);
+    serverOrder.add(node);
   }
 
   /**
-   * Asks the server that changes last, also afterwards: once removed, it may keep its old list.
+   * Sends a membership change. The affected server is tried last, for later requests too: once
+   * removed, it may keep its old member list.
    *
    * @return the node that accepted the request
-   * @throws FaultNotInjected with the different refusals
+   * @throws FaultNotInjected with the distinct refusals, if no server accepts
    */
   String change(RequestDescription request, String node) throws FaultNotInjected {
-    String member = names.getOrDefault(node, node);
-    askLast(node);
+    String member = memberNames.getOrDefault(node, node);
+    moveToEnd(node);
     Accepted accepted =
         send(
             request, Map.of(MembershipRequests.MEMBER, member, MembershipRequests.MEMBER_ID, node));
-    askLast(node);
+    moveToEnd(node);
     return accepted.node();
   }
 
-  private void askLast(String node) {
-    if (order.remove(node)) {
-      order.add(node);
+  private void moveToEnd(String node) {
+    if (serverOrder.remove(node)) {
+      serverOrder.add(node);
     }
   }
 
   SortedSet<String> list(RequestDescription request) throws FaultNotInjected {
     try {
-      return named(send(request, Map.of()).text());
+      return mentionedNodes(send(request, Map.of()).text());
     } catch (FaultNotInjected e) {
       throw new FaultNotInjected("no server lists the members: " + e.getMessage(), e);
     }
   }
 
   /**
-   * Asks for the list until it is as wanted, also through an election.
+   * Polls the member list until it meets a condition, even across an election.
    *
-   * @return the last answer; empty if there was none in time
+   * @return the last answer; empty if none arrived in time
    */
-  Optional<SortedSet<String>> awaitList(RequestDescription request, Predicate<Set<String>> wanted) {
+  Optional<SortedSet<String>> awaitList(
+      RequestDescription request, Predicate<Set<String>> condition) {
     AtomicReference<SortedSet<String>> listed = new AtomicReference<>();
     boolean unused =
         Polling.untilAnswered(
-            PATIENCE,
+            TIMEOUT,
             () -> {
               try {
                 listed.set(list(request));
-                return wanted.test(listed.get());
+                return condition.test(listed.get());
               } catch (FaultNotInjected e) {
                 return false;
               }
@@ -101,17 +109,17 @@ final class MembershipRequestSender {
     return Optional.ofNullable(listed.get());
   }
 
-  private Accepted send(RequestDescription request, Map<String, String> more)
+  private Accepted send(RequestDescription request, Map<String, String> extraValues)
       throws FaultNotInjected {
     Set<String> refusals = new LinkedHashSet<>();
-    for (String node : List.copyOf(order)) {
+    for (String node : List.copyOf(serverOrder)) {
       Map<String, String> values =
-          Placeholders.ofClient(cluster.fromHere(node), request.request().destination());
-      values.putAll(more);
-      RequestResult result = sender.ask(request.request(), values, PATIENCE);
+          Placeholders.clientValues(cluster.external(node), request.request().destination());
+      values.putAll(extraValues);
+      RequestResult result = sender.ask(request.request(), values, TIMEOUT);
       if (request.isOk(result) && result instanceof RequestResult.Answer answer) {
-        order.remove(node);
-        order.addFirst(node);
+        serverOrder.remove(node);
+        serverOrder.addFirst(node);
         return new Accepted(node, answer.text());
       }
       refusals.add(result.inWords());
@@ -119,16 +127,16 @@ final class MembershipRequestSender {
     throw new FaultNotInjected(String.join("; ", refusals));
   }
 
-  /** The servers whose name or address is in a text. */
-  private SortedSet<String> named(String text) {
-    SortedSet<String> named = new TreeSet<>();
-    names.forEach((node, name) -> {
-      String either =
+  /** The servers whose name or address appears in a string. */
+  private SortedSet<String> mentionedNodes(String text) {
+    SortedSet<String> mentionedNodes = new TreeSet<>();
+    memberNames.forEach((node, name) -> {
+      String nameRegex =
           "(?<![\\w.])(%s|%s)(?!\\w)".formatted(Pattern.quote(node), Pattern.quote(name));
-      if (Pattern.compile(either).matcher(text).find()) {
-        named.add(node);
+      if (Pattern.compile(nameRegex).matcher(text).find()) {
+        mentionedNodes.add(node);
       }
     });
-    return named;
+    return mentionedNodes;
   }
 }

@@ -23,7 +23,9 @@ final class RunningVersions implements NodeVersions {
   private final Map<String, StoreVersion> upgraded = new ConcurrentHashMap<>();
 
   /**
-   * @param serves whether a node answers now
+   * Starts with every node at its initial version.
+   *
+   * @param serves tests whether a node answers now
    */
   RunningVersions(
       StoreDescription store, Predicate<String> serves, StoreWorld.Upgrade preparation) {
@@ -35,13 +37,13 @@ final class RunningVersions implements NodeVersions {
   /** All roles that have versions have the same names for them. */
   @Override
   public List<String> names() {
-    return several().findFirst().stream()
+    return upgradableVersions().findFirst().stream()
         .flatMap(it -> it.all().stream())
         .map(StoreVersion::name)
         .toList();
   }
 
-  private Stream<StoreVersions> several() {
+  private Stream<StoreVersions> upgradableVersions() {
     return store.roles().stream().map(RoleDescription::versions).filter(StoreVersions::areSeveral);
   }
 
@@ -51,7 +53,7 @@ final class RunningVersions implements NodeVersions {
   }
 
   private StoreVersion version(String node) {
-    return upgraded.getOrDefault(node, store.roleOf(node).initial(node));
+    return upgraded.getOrDefault(node, store.roleOf(node).initialVersion(node));
   }
 
   @Override
@@ -82,6 +84,6 @@ final class RunningVersions implements NodeVersions {
 
   @Override
   public boolean canDowngrade() {
-    return several().allMatch(StoreVersions::canDowngrade);
+    return upgradableVersions().allMatch(StoreVersions::canDowngrade);
   }
 }

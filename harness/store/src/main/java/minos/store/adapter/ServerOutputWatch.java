@@ -21,7 +21,7 @@ import minos.text.KeywordFilter;
  * Reads the output of the servers while they write it: who leads, who votes, and the lines that the
  * description names.
  */
-final class ServerOutputWatch implements LeaderWatch.Question {
+final class ServerOutputWatch implements LeaderWatch.LeaderQuery {
   private static final Predicate<String> VOTE = new KeywordFilter("vote", "voting", "candidate");
 
   private final Optional<ServerLogFormat> format;
@@ -29,30 +29,33 @@ final class ServerOutputWatch implements LeaderWatch.Question {
   private final Predicate<String> isTrigger;
   private final List<Node> nodes;
 
-  /** The term that each server leads, according to its latest line about its role. */
-  private final Map<String, Long> terms = new ConcurrentHashMap<>();
+  /** The term of each server that leads, according to its latest line about its role. */
+  private final Map<String, Long> leaderTerms = new ConcurrentHashMap<>();
 
-  private final AtomicBoolean hasBegun = new AtomicBoolean();
+  private final AtomicBoolean hasStarted = new AtomicBoolean();
   private volatile Consumer<StoreEvent> listener = event -> {};
-  private volatile BiConsumer<String, String> reader = (node, line) -> {};
+  private volatile BiConsumer<String, String> lineListener = (node, line) -> {};
 
   /**
-   * @param triggers lines that faults should follow
+   * Does not read any output yet.
+   *
+   * @param triggers patterns for the lines after which faults should be injected
    */
   ServerOutputWatch(Optional<ServerLogFormat> format, List<Pattern> triggers, List<Node> nodes) {
     this.format = format;
-    this.mayHaveState = format.map(ServerOutputWatch::candidates).orElse(line -> false);
+    this.mayHaveState = format.map(ServerOutputWatch::stateLineFilter).orElse(line -> false);
     this.isTrigger =
-        KeywordFilter.before(triggers)
+        KeywordFilter.prefilterFor(triggers)
             .and(line -> triggers.stream().anyMatch(trigger -> trigger.matcher(line).find()));
     this.nodes = nodes;
   }
 
-  private static Predicate<String> candidates(ServerLogFormat format) {
-    return KeywordFilter.before(format.lines()).or(line -> LogLineState.mayHaveField(format, line));
+  private static Predicate<String> stateLineFilter(ServerLogFormat format) {
+    return KeywordFilter.prefilterFor(format.lines())
+        .or(line -> LogLineState.mayHaveField(format, line));
   }
 
-  /** Whether the lines show who leads. */
+  /** Whether the servers' output shows who leads. */
   boolean hasRoles() {
     return format.filter(ServerLogFormat::hasRoles).isPresent();
   }
@@ -61,16 +64,16 @@ final class ServerOutputWatch implements LeaderWatch.Question {
    * Reports events from now on; any line about the role of a server counts as {@link
    * StoreEvent.Kind#LEADER}.
    *
-   * @param lines also gets each node with each of its lines
+   * @param onLine receives every output line, with the name of its node
    */
-  void watch(Consumer<StoreEvent> next, BiConsumer<String, String> lines) {
-    listener = next;
-    reader = lines;
-    begin();
+  void watch(Consumer<StoreEvent> onEvent, BiConsumer<String, String> onLine) {
+    listener = onEvent;
+    lineListener = onLine;
+    ensureStarted();
   }
 
-  private void begin() {
-    if (!hasBegun.getAndSet(true)) {
+  private void ensureStarted() {
+    if (!hasStarted.getAndSet(true)) {
       nodes.forEach(node -> node.followOutput(line -> read(node.name(), line)));
     }
   }
@@ -81,13 +84,13 @@ final class ServerOutputWatch implements LeaderWatch.Question {
     String role = state.get(ServerLogFormat.ROLE);
     if (role != null && state.getOrDefault(ServerLogFormat.NODE, node).equals(node)) {
       if (format.orElseThrow().leader().matcher(role).find()) {
-        terms.put(node, LogLineState.number(state, ServerLogFormat.TERM).orElse(0L));
+        leaderTerms.put(node, LogLineState.number(state, ServerLogFormat.TERM).orElse(0L));
       } else {
-        terms.remove(node);
+        leaderTerms.remove(node);
       }
       listener.accept(new StoreEvent(StoreEvent.Kind.LEADER, node));
     }
-    reader.accept(node, line);
+    lineListener.accept(node, line);
     if (VOTE.test(line)) {
       listener.accept(new StoreEvent(StoreEvent.Kind.VOTE, node));
     }
@@ -96,17 +99,17 @@ final class ServerOutputWatch implements LeaderWatch.Question {
     }
   }
 
-  /** For stores without the request {@code leads}. */
+  /** Derives the term from the server's output, for stores without the request {@code leads}. */
   @Override
   public OptionalLong term(String name) {
-    begin();
+    ensureStarted();
     try {
       Node.State state =
           nodes.stream().filter(it -> it.name().equals(name)).findFirst().orElseThrow().state();
       if (state.isGone()) {
-        terms.remove(name);
+        leaderTerms.remove(name);
       }
-      Long term = terms.get(name);
+      Long term = leaderTerms.get(name);
       return state == Node.State.RUNNING && term != null
           ? OptionalLong.of(term)
           : OptionalLong.empty();

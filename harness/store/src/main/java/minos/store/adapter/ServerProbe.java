@@ -29,28 +29,28 @@ import minos.store.request.RequestTemplate;
  */
 record ServerProbe(ClusterPlaceholders cluster, Servers servers, RequestSender sender) {
   /** A server that takes longer is down or paused. */
-  private static final Duration PATIENCE = Duration.ofMillis(400);
+  private static final Duration TIMEOUT = Duration.ofMillis(400);
 
   /** Time limit during the start, when answers may be slow. */
-  private static final Duration START_PATIENCE = Duration.ofSeconds(2);
+  private static final Duration START_TIMEOUT = Duration.ofSeconds(2);
 
-  /** The same for a command, which takes long to start on a machine that is starting a cluster. */
-  private static final Duration START_COMMAND_PATIENCE = Duration.ofSeconds(30);
+  /** Time limit for a command during the start, when the busy machine is slow to launch it. */
+  private static final Duration START_COMMAND_TIMEOUT = Duration.ofSeconds(30);
 
-  private static final Duration HEALTH_LIMIT = Duration.ofSeconds(30);
+  private static final Duration HEALTH_CHECK_TIMEOUT = Duration.ofSeconds(30);
 
   /** Whether a server serves now. */
   boolean serves(String node) {
-    return serves(node, call -> PATIENCE);
+    return serves(node, call -> TIMEOUT);
   }
 
   /** Whether a server has started; its first answer may be slow. */
   boolean hasStarted(String node) {
     return hasFinished(node)
-        || (!role(node).start().isJob() && serves(node, ServerProbe::startPatience));
+        || (!role(node).start().isJob() && serves(node, ServerProbe::startTimeout));
   }
 
-  /** Whether it has what {@code depends_on} of a compose file waits for. */
+  /** Whether a server meets the condition that {@code depends_on} in a compose file waits for. */
   boolean isHealthy(String node) {
     return hasFinished(node) || (!role(node).start().isJob() && passesHealthCheck(node));
   }
@@ -64,21 +64,27 @@ record ServerProbe(ClusterPlaceholders cluster, Servers servers, RequestSender s
     }
   }
 
-  /** Without the request {@code ready}, it must accept connections and pass its health check. */
-  private boolean serves(String node, Function<RequestDescription, Duration> patience) {
+  /**
+   * If the request {@code ready} is not defined, the server must accept connections and pass its
+   * health check.
+   */
+  private boolean serves(String node, Function<RequestDescription, Duration> timeout) {
     return role(node)
         .requests()
         .ready()
-        .map(call -> call.isOk(ask(call, node, patience.apply(call))))
+        .map(call -> call.isOk(ask(call, node, timeout.apply(call))))
         .orElseGet(() -> silentPorts(node).isEmpty() && passesHealthCheck(node));
   }
 
-  /** A helper need not listen on the ports that only its service names. */
+  /**
+   * Returns the ports that accept no connection. A helper need not listen on ports that only its
+   * compose service names.
+   */
   private List<String> silentPorts(String node) {
     return role(node).role().use() == NodeRole.Use.HELPER
             && role(node).keys().node("ports").isEmpty()
         ? List.of()
-        : servers.silentPorts(cluster.inside(node), cluster.fromHere(node));
+        : servers.silentPorts(cluster.internal(node), cluster.external(node));
   }
 
   private boolean passesHealthCheck(String node) {
@@ -88,7 +94,8 @@ record ServerProbe(ClusterPlaceholders cluster, Servers servers, RequestSender s
         || servers
             .host(node)
             .map(host ->
-                host.runBesideServer(HEALTH_LIMIT, check.toArray(String[]::new)).succeeded())
+                host.runBesideServer(HEALTH_CHECK_TIMEOUT, check.toArray(String[]::new))
+                    .succeeded())
             .orElse(true);
   }
 
@@ -101,7 +108,7 @@ record ServerProbe(ClusterPlaceholders cluster, Servers servers, RequestSender s
     List<String> silent = silentPorts(node);
     if (!silent.isEmpty() && role.start().attached().isPresent()) {
       return "%s: %s accepts no connection at port %s; start it, or correct its address"
-          .formatted(role.place("attach"), cluster.inside(node).address(), silent.getFirst());
+          .formatted(role.place("attach"), cluster.internal(node).address(), silent.getFirst());
     }
     if (silent.isEmpty()) {
       return role.requests().ready().isPresent()
@@ -109,15 +116,21 @@ record ServerProbe(ClusterPlaceholders cluster, Servers servers, RequestSender s
               .formatted(role.place("ready"), node)
           : "%s: the health check of %s does not succeed".formatted(role.placeOfServer(node), node);
     }
-    return servers.host(node).filter(host -> isLocal(host, cluster.inside(node))).isPresent()
+    return servers
+            .host(node)
+            .filter(host -> listensOnLoopback(host, cluster.internal(node)))
+            .isPresent()
         ? "%s: %s listens only at 127.0.0.1, which no other node reaches; let the server listen on 0.0.0.0 or {address}"
             .formatted(role.placeOfServer(node), node)
         : "%s: nothing in %s listens on port %s; correct the port"
             .formatted(role.place("ports"), node, silent.getFirst());
   }
 
-  /** Asks process 1, since the script itself may have no place in the /proc of a container. */
-  private static boolean isLocal(Host host, ServerLocation server) {
+  /**
+   * Whether the server listens on 127.0.0.1. Reads the sockets of process 1, since the script
+   * itself may have no entry in the container's /proc.
+   */
+  private static boolean listensOnLoopback(Host host, ServerLocation server) {
     try {
       String sockets = host.run("cat /proc/1/net/tcp*").output();
       return server.ports().values().stream()
@@ -128,17 +141,23 @@ record ServerProbe(ClusterPlaceholders cluster, Servers servers, RequestSender s
     }
   }
 
-  /** Sends the request {@code leads}; from its own host if a partition keeps Minos from it. */
+  /**
+   * Sends the request {@code leads}, from the server's own host if a partition separates Minos from
+   * the server.
+   */
   OptionalLong term(RequestDescription leads, String node) {
-    Optional<Host> cutOff = servers.host(node).filter(host -> servers.keepsClientsFrom(node));
+    Optional<Host> partitionedHost =
+        servers.host(node).filter(host -> servers.keepsClientsFrom(node));
     return leads.term(
-        leads.request() instanceof RequestTemplate.Http request && cutOff.isPresent()
-            ? askFrom(cutOff.get(), request, cluster.inside(node))
-            : ask(leads, node, startPatience(leads)));
+        leads.request() instanceof RequestTemplate.Http request && partitionedHost.isPresent()
+            ? askFrom(partitionedHost.get(), request, cluster.internal(node))
+            : ask(leads, node, startTimeout(leads)));
   }
 
   /**
-   * @param server under the name and ports that it has for other servers
+   * Sends an HTTP request from the given host.
+   *
+   * @param server the server with the name and ports that other servers use for it
    */
   private static RequestResult askFrom(
       Host host, RequestTemplate.Http request, ServerLocation server) {
@@ -149,12 +168,12 @@ record ServerProbe(ClusterPlaceholders cluster, Servers servers, RequestSender s
     try {
       HostHttp.Response answer =
           new HostHttp(host, uri.getPort())
-              .ask(
+              .send(
                   request.method(),
                   uri.getRawPath() + query,
                   request.headersWith(body),
                   body,
-                  PATIENCE);
+                  TIMEOUT);
       return new RequestResult.Answer(answer.status(), answer.body(), "");
     } catch (FaultNotInjected e) {
       return new RequestResult.NoAnswer(String.valueOf(e.getMessage()));
@@ -164,7 +183,7 @@ record ServerProbe(ClusterPlaceholders cluster, Servers servers, RequestSender s
   /** Sends a request that changes nothing, so that the server does some work. */
   void sendAnyRequest(String node) {
     Optional<RequestDescription> read =
-        Optional.ofNullable(cluster.store().clients().calls().get("read"))
+        Optional.ofNullable(cluster.store().clients().requests().get("read"))
             .filter(any -> role(node).role().servesClients())
             .filter(any -> cluster.store().attached().isEmpty()); // Its key 0 is not the run's.
     role(node)
@@ -174,22 +193,22 @@ record ServerProbe(ClusterPlaceholders cluster, Servers servers, RequestSender s
         .ifPresent(call -> {
           Map<String, String> values = values(call.request(), node);
           values.putAll(Map.of("key", "0", "value", "null", Placeholders.REQUEST_ID, "-1"));
-          RequestResult ignored = sender.ask(call.request(), values, PATIENCE);
+          RequestResult ignored = sender.ask(call.request(), values, TIMEOUT);
         });
   }
 
-  private static Duration startPatience(RequestDescription call) {
+  private static Duration startTimeout(RequestDescription call) {
     return call.request() instanceof RequestTemplate.Command
-        ? START_COMMAND_PATIENCE
-        : START_PATIENCE;
+        ? START_COMMAND_TIMEOUT
+        : START_TIMEOUT;
   }
 
-  RequestResult ask(RequestDescription call, String node, Duration patience) {
-    return sender.ask(call.request(), values(call.request(), node), patience);
+  RequestResult ask(RequestDescription call, String node, Duration timeout) {
+    return sender.ask(call.request(), values(call.request(), node), timeout);
   }
 
   private Map<String, String> values(RequestTemplate request, String node) {
-    return cluster.ofClient(node, request.destination()).texts();
+    return cluster.ofClient(node, request.destination()).asStrings();
   }
 
   private RoleDescription role(String node) {

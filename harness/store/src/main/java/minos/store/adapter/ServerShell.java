@@ -15,46 +15,46 @@ import minos.store.request.RequestSender;
 import minos.store.request.TextTemplate;
 
 /**
- * Runs the shell commands of a store description for a server: on its host, where its data and
- * tools are; on this machine, in the folder of the description, if it has no host of its own, or no
- * shell there.
+ * Runs the shell commands of a store description for a server. They run on the server's host, where
+ * its data and tools are. If the server has no host of its own, or no shell there, they run on this
+ * machine in the folder of the description.
  *
- * @param inside the servers under the addresses at which they reach one another
- * @param fromHere the same, as this machine reaches them
+ * @param internalLocations the servers with the addresses at which they reach one another
+ * @param externalLocations the servers with the addresses at which this machine reaches them
  */
 record ServerShell(
     Function<String, Optional<Host>> hosts,
-    List<ServerLocation> inside,
-    List<ServerLocation> fromHere,
+    List<ServerLocation> internalLocations,
+    List<ServerLocation> externalLocations,
     RequestSender sender) {
   /** The time limit of a command; long enough to compact or copy much data. */
-  static final Duration LIMIT = Duration.ofSeconds(30);
+  static final Duration COMMAND_TIMEOUT = Duration.ofSeconds(30);
 
   /** Runs a command with placeholders for a server, and waits for its end. */
-  Finished run(TextTemplate command, String node) {
+  FinishedCommand run(TextTemplate command, String node) {
     Optional<Host> host = hosts.apply(node);
     if (host.isEmpty()) {
-      return runHere(command, node);
+      return runLocally(command, node);
     }
     String text = script(command, node);
-    // A command may fail like a missing shell, so that is found out first.
-    if (host.get().runBesideServer(LIMIT, "sh", "-c", ":").lacksProgram()) {
+    // Check for the shell first, since a failing command can look like a missing shell.
+    if (host.get().runBesideServer(COMMAND_TIMEOUT, "sh", "-c", ":").isProgramMissing()) {
       return command.placeholders().contains(Placeholders.DATA)
-          ? new Finished(
+          ? new FinishedCommand(
               text, "the command uses {data}, so it needs 'sh' in the image, which has none", "")
-          : runHere(command, node);
+          : runLocally(command, node);
     }
-    CommandResult result = host.get().runBesideServer(LIMIT, "sh", "-c", text);
-    return Finished.exited(text, result.exit(), result.output());
+    CommandResult result = host.get().runBesideServer(COMMAND_TIMEOUT, "sh", "-c", text);
+    return FinishedCommand.exited(text, result.exit(), result.output());
   }
 
-  private Finished runHere(TextTemplate command, String node) {
-    ServerLocation server = ClusterPlaceholders.find(fromHere, node);
-    String text = command.asScript().fill(Placeholders.ofClient(server, List.of(command)));
-    RequestResult result = sender.run(List.of("sh", "-c", text), LIMIT);
+  private FinishedCommand runLocally(TextTemplate command, String node) {
+    ServerLocation server = ClusterPlaceholders.find(externalLocations, node);
+    String text = command.asScript().fill(Placeholders.clientValues(server, List.of(command)));
+    RequestResult result = sender.run(List.of("sh", "-c", text), COMMAND_TIMEOUT);
     return result instanceof RequestResult.Answer answer
-        ? Finished.exited(text, answer.status(), answer.text() + " " + answer.errors())
-        : new Finished(text, result.inWords(), "");
+        ? FinishedCommand.exited(text, answer.status(), answer.text() + " " + answer.errors())
+        : new FinishedCommand(text, result.inWords(), "");
   }
 
   /** See {@link Host#addPendingHeal}. */
@@ -74,25 +74,29 @@ record ServerShell(
   }
 
   private String script(TextTemplate command, String node) {
-    return command.asScript().fill(Placeholders.values(ClusterPlaceholders.find(inside, node)));
+    return command
+        .asScript()
+        .fill(Placeholders.values(ClusterPlaceholders.find(internalLocations, node)));
   }
 
   /**
    * A command that has ended.
    *
-   * @param command as it ran, without placeholders
+   * @param command the command with its placeholders filled in
    * @param problem such as {@code exit code 1}; empty if it succeeded
    * @param output what it printed, in one line
    */
-  record Finished(String command, String problem, String output) {
-    private static final int QUOTED_MAX = 300;
+  record FinishedCommand(String command, String problem, String output) {
+    private static final int OUTPUT_CHARS_MAX = 300;
 
     /** Quotes the end of a long output, because programs report errors there. */
-    static Finished exited(String command, int exit, String output) {
+    static FinishedCommand exited(String command, int exit, String output) {
       String line = output.strip().replaceAll("\\s+", " ");
       String end =
-          line.length() > QUOTED_MAX ? "... " + line.substring(line.length() - QUOTED_MAX) : line;
-      return new Finished(command, exit == 0 ? "" : "exit code " + exit, end);
+          line.length() > OUTPUT_CHARS_MAX
+              ? "... " + line.substring(line.length() - OUTPUT_CHARS_MAX)
+              : line;
+      return new FinishedCommand(command, exit == 0 ? "" : "exit code " + exit, end);
     }
 
     boolean succeeded() {

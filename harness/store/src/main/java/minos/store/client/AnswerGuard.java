@@ -15,53 +15,56 @@ import minos.store.request.StoreOperations;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Ends the run at an answer that its client could not read, which may hide a violation, and keeps
- * long texts out of the history.
+ * Ends the run if a client cannot parse an answer, since that answer may hide a violation. Also
+ * keeps long strings out of the history.
  */
 public final class AnswerGuard implements Client {
-  private static final int TEXT_LENGTH_MAX = 1_000;
+  private static final int STRING_LENGTH_MAX = 1_000;
   private static final int KEPT_LENGTH = 100;
 
   private final Client client;
 
-  /** Whether any client of the run has sent a long text, which a read may then rightly return. */
-  private final AtomicBoolean hasSentLongText;
+  /**
+   * Whether any client of the run has sent a long string, which a read may then legitimately
+   * return.
+   */
+  private final AtomicBoolean hasSentLongString;
 
   private boolean closed;
 
-  private AnswerGuard(Client client, AtomicBoolean hasSentLongText) {
+  private AnswerGuard(Client client, AtomicBoolean hasSentLongString) {
     this.client = client;
-    this.hasSentLongText = hasSentLongText;
+    this.hasSentLongString = hasSentLongString;
   }
 
-  /** Returns what guards the clients of one run. */
+  /** Returns a function that wraps each client of one run in a guard. */
   public static UnaryOperator<Client> ofRun() {
-    AtomicBoolean hasSentLongText = new AtomicBoolean();
-    return client -> new AnswerGuard(client, hasSentLongText);
+    AtomicBoolean hasSentLongString = new AtomicBoolean();
+    return client -> new AnswerGuard(client, hasSentLongString);
   }
 
   @Override
   public void invoke(Op op, Consumer<Completion> done) {
     if (op.extra().containsKey(BALLAST) || op.f().equals(STATE)) {
-      client.invoke(op, done); // no part of the history
+      client.invoke(op, done); // These operations are not recorded in the history.
       return;
     }
-    if (!Objects.equals(op.value(), shortenedIn(op.value()))) {
-      hasSentLongText.set(true);
+    if (!Objects.equals(op.value(), shortenStrings(op.value()))) {
+      hasSentLongString.set(true);
     }
-    client.invoke(op, completion -> end(op, completion, done));
+    client.invoke(op, completion -> complete(op, completion, done));
   }
 
-  private void end(Op op, Completion completion, Consumer<Completion> done) {
+  private void complete(Op op, Completion completion, Consumer<Completion> done) {
     Map<String, Object> extra = new TreeMap<>(completion.extra());
-    // The answers that arrive after the first must not interrupt the healing of the faults.
+    // Unreadable answers that arrive after the first must not interrupt the healing of the faults.
     boolean endsRun = extra.remove(UnreadableAnswerException.FIELD) != null && !closed;
     extra.computeIfPresent("error", (name, error) -> shortened(error.toString()));
     Object result =
         completion.type() == Op.Type.OK && completion.value() == null
-            ? ofAbsentKey(op)
+            ? absentKeyValue(op)
             : completion.value();
-    Object value = mayShorten(op) ? shortenedIn(result) : result;
+    Object value = mayShorten(op) ? shortenStrings(result) : result;
     done.accept(new Completion(completion.type(), value, extra));
     if (endsRun) {
       throw new ClientContractViolationException(
@@ -75,10 +78,10 @@ public final class AnswerGuard implements Client {
   }
 
   /**
-   * What a read means that has found nothing. The models of sets, lists and counters take null for
-   * an unknown result, so a store that had lost such an object would pass.
+   * Returns the value to record for a read that found nothing. The models of sets, lists and
+   * counters treat null as an unknown result, so a store that had lost such an object would pass.
    */
-  private static @Nullable Object ofAbsentKey(Op op) {
+  private static @Nullable Object absentKeyValue(Op op) {
     return switch (op.f() + " " + StoreOperations.object(op)) {
       case "read set", "read list", "read rows" -> List.of();
       case "read counter" -> 0L;
@@ -87,27 +90,30 @@ public final class AnswerGuard implements Client {
     };
   }
 
-  /** Whether a long text is wrong in its result, so that its end cannot change the verdict. */
+  /**
+   * Whether any long string in the result must be wrong, so that truncating it cannot change the
+   * verdict.
+   */
   private boolean mayShorten(Op op) {
-    return StoreOperations.result(op).isRequired()
+    return StoreOperations.resultKind(op).isRequired()
         && !StoreOperations.object(op).equals("id")
-        && !hasSentLongText.get();
+        && !hasSentLongString.get();
   }
 
-  private static @Nullable Object shortenedIn(@Nullable Object value) {
+  private static @Nullable Object shortenStrings(@Nullable Object value) {
     if (value instanceof List<?> elements) {
-      return elements.stream().map(element -> shortenedIn(element)).toList();
+      return elements.stream().map(element -> shortenStrings(element)).toList();
     }
     if (value instanceof Map<?, ?> fields) {
       Map<String, @Nullable Object> copy = new TreeMap<>();
-      fields.forEach((name, field) -> copy.put(String.valueOf(name), shortenedIn(field)));
+      fields.forEach((name, field) -> copy.put(String.valueOf(name), shortenStrings(field)));
       return copy;
     }
     return value instanceof String text ? shortened(text) : value;
   }
 
   private static String shortened(String text) {
-    return text.length() <= TEXT_LENGTH_MAX
+    return text.length() <= STRING_LENGTH_MAX
         ? text
         : text.substring(0, KEPT_LENGTH) + "... (" + text.length() + " characters)";
   }

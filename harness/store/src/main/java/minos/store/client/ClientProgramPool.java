@@ -20,7 +20,7 @@ import minos.time.Time;
  * program may be slow to start.
  */
 public final class ClientProgramPool {
-  private static final Duration START_MAX = Duration.ofSeconds(30);
+  private static final Duration START_TIMEOUT = Duration.ofSeconds(30);
 
   /** The run fails after this many programs exit before their first answer. */
   private static final int FAILED_STARTS_MAX = 3;
@@ -31,10 +31,10 @@ public final class ClientProgramPool {
   private final Time time;
   private final ClientPrograms programs;
   private final List<ClientProgramSession> idle = new ArrayList<>();
-  private int started;
+  private int startedCount;
   private int failedStarts;
-  private boolean answered;
-  private String mistake = "";
+  private boolean hasAnyAnswer;
+  private String protocolViolation = "";
 
   public ClientProgramPool(
       ClientProgramDescription command,
@@ -43,17 +43,19 @@ public final class ClientProgramPool {
       Time time) {
     this.command = command;
     this.cluster = cluster;
-    this.servers = cluster.ofClients();
+    this.servers = cluster.clientFacingServers();
     this.time = time;
     this.programs = programs;
   }
 
   /**
+   * Checks that the run can continue.
+   *
    * @throws ClientContractViolationException if a program broke the protocol
    */
   void requireUsable() {
-    if (!mistake.isEmpty()) {
-      throw new ClientContractViolationException(command.place() + ": " + mistake);
+    if (!protocolViolation.isEmpty()) {
+      throw new ClientContractViolationException(command.place() + ": " + protocolViolation);
     }
   }
 
@@ -64,67 +66,70 @@ public final class ClientProgramPool {
 
   /** Returns an idle program for a server, or starts a new one. */
   ClientProgramSession connect(int server) {
-    int place = server % servers.size();
+    int serverIndex = server % servers.size();
     for (Iterator<ClientProgramSession> each = idle.iterator(); each.hasNext(); ) {
-      ClientProgramSession connection = each.next();
-      if (connection.server() == place) {
+      ClientProgramSession session = each.next();
+      if (session.server() == serverIndex) {
         each.remove();
-        if (!connection.hasEnded()) {
-          return connection;
+        if (!session.hasEnded()) {
+          return session;
         }
       }
     }
-    return start(place);
+    return start(serverIndex);
   }
 
-  private ClientProgramSession start(int place) {
-    ServerLocation server = servers.get(place);
-    ClientProgramSession connection = new ClientProgramSession(place, server.node(), time, this);
-    String name = "client-" + started++;
+  private ClientProgramSession start(int serverIndex) {
+    ServerLocation server = servers.get(serverIndex);
+    ClientProgramSession session = new ClientProgramSession(serverIndex, server.node(), time, this);
+    String name = "client-" + startedCount++;
     try {
-      connection.runs(programs.start(name, command.command(server.node(), cluster), connection));
+      session.attach(programs.start(name, command.command(server.node(), cluster), session));
     } catch (IOException e) {
-      reject("does not start: " + e.getMessage());
+      recordViolation("does not start: " + e.getMessage());
       requireUsable();
     }
-    return connection;
+    return session;
   }
 
-  void giveBack(ClientProgramSession connection) {
-    connection.forget();
-    if (connection.isReusable(START_MAX.toNanos())) {
-      idle.add(connection);
+  void release(ClientProgramSession session) {
+    session.abandonRequests();
+    if (session.isReusable(START_TIMEOUT.toNanos())) {
+      idle.add(session);
     } else {
-      connection.close();
+      session.close();
     }
   }
 
-  void hasAnswered() {
-    answered = true;
+  void recordAnswer() {
+    hasAnyAnswer = true;
   }
 
   /**
-   * Handles the exit of a program; ends the run if no program has ever answered. During faults this
-   * is normal, but if no program ever answered, the command is wrong.
+   * Handles a program that exited before its first answer. That is normal during faults. But if it
+   * happens repeatedly and no program has ever answered, the command is wrong and the run ends.
    */
-  void endedWithoutAnswer(String how) {
+  void endedWithoutAnswer(String exitReason) {
     failedStarts++;
-    if (!answered && failedStarts >= FAILED_STARTS_MAX) {
-      // The first that was started may still be running.
-      String words =
-          IntStream.range(0, started)
+    if (!hasAnyAnswer && failedStarts >= FAILED_STARTS_MAX) {
+      // Search the output of all programs, since the first one may still be running.
+      String lastOutput =
+          IntStream.range(0, startedCount)
               .mapToObj(client -> programs.lastOutput("client-" + client))
               .filter(it -> !it.isEmpty())
               .findFirst()
               .orElse("");
-      reject(how + " before its first answer" + (words.isEmpty() ? "" : ": " + words));
+      recordViolation(
+          exitReason
+              + " before its first answer"
+              + (lastOutput.isEmpty() ? "" : ": " + lastOutput));
     }
   }
 
   /** Ends the run because the program violated the protocol. */
-  void reject(String what) {
-    if (mistake.isEmpty()) {
-      mistake = "client " + what;
+  void recordViolation(String problem) {
+    if (protocolViolation.isEmpty()) {
+      protocolViolation = "client " + problem;
     }
   }
 }

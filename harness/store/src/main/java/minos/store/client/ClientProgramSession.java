@@ -24,15 +24,17 @@ final class ClientProgramSession implements ClientProgram.Listener {
   private final Map<Long, Request> unanswered = new TreeMap<>();
   private Runnable onIdle = () -> {};
   private long lastId;
-  private boolean answered;
+  private boolean hasAnswered;
   private boolean ended;
 
   /** A request without a result. */
   private record Request(Op op, Consumer<ClientProgramProtocol.Result> done) {}
 
   /**
-   * @param server index of the server
-   * @param node name of the server
+   * Creates a session that has no program yet.
+   *
+   * @param server the index of the server
+   * @param node the name of the server
    */
   ClientProgramSession(int server, String node, Time time, ClientProgramPool pool) {
     this.server = server;
@@ -42,8 +44,8 @@ final class ClientProgramSession implements ClientProgram.Listener {
     this.startedAt = time.nanos();
   }
 
-  void runs(ClientProgram life) {
-    program = life;
+  void attach(ClientProgram startedProgram) {
+    program = startedProgram;
   }
 
   int server() {
@@ -59,11 +61,11 @@ final class ClientProgramSession implements ClientProgram.Listener {
   }
 
   /**
-   * Whether the program is ready for another request. With a result outstanding, only while it is
-   * starting, which may take seconds.
+   * Whether the program is ready for another request. A program with an unanswered request is
+   * reusable only while it is starting, which may take seconds.
    */
   boolean isReusable(long startNanosMax) {
-    boolean isStarting = !answered && time.nanos() - startedAt < startNanosMax;
+    boolean isStarting = !hasAnswered && time.nanos() - startedAt < startNanosMax;
     return !ended && (unanswered.isEmpty() || isStarting);
   }
 
@@ -76,17 +78,17 @@ final class ClientProgramSession implements ClientProgram.Listener {
   }
 
   /** Gives up all requests; their results are ignored if they still arrive. */
-  void forget() {
+  void abandonRequests() {
     unanswered.replaceAll((id, request) -> new Request(request.op, result -> {}));
   }
 
   /** Runs a task as soon as all requests have results. */
   void whenIdle(Runnable task) {
     onIdle = task;
-    tellIfIdle();
+    notifyIfIdle();
   }
 
-  private void tellIfIdle() {
+  private void notifyIfIdle() {
     if (unanswered.isEmpty()) {
       Runnable task = onIdle;
       onIdle = () -> {};
@@ -104,21 +106,22 @@ final class ClientProgramSession implements ClientProgram.Listener {
       return;
     }
     try {
-      ClientProgramProtocol.Result result = ClientProgramProtocol.result(line);
-      answered = true;
-      pool.hasAnswered();
+      ClientProgramProtocol.Result result = ClientProgramProtocol.parseResult(line);
+      hasAnswered = true;
+      pool.recordAnswer();
       if (result.id() < 1 || result.id() > lastId) {
         throw new ClientProgramProtocol.Malformed(
             "answered the unknown request %d".formatted(result.id()));
       }
-      finish(result);
+      completeRequest(result);
     } catch (ClientProgramProtocol.Malformed e) {
-      pool.reject(String.valueOf(e.getMessage()));
+      pool.recordViolation(String.valueOf(e.getMessage()));
       ended("wrote an invalid result");
     }
   }
 
-  private void finish(ClientProgramProtocol.Result result) throws ClientProgramProtocol.Malformed {
+  private void completeRequest(ClientProgramProtocol.Result result)
+      throws ClientProgramProtocol.Malformed {
     Request request = unanswered.get(result.id());
     if (request == null) {
       if (result.id() == lastId) {
@@ -127,37 +130,37 @@ final class ClientProgramSession implements ClientProgram.Listener {
       }
       return;
     }
-    result.requireFits(request.op);
+    result.requireValidFor(request.op);
     unanswered.remove(result.id());
     request.done.accept(result);
-    tellIfIdle();
+    notifyIfIdle();
   }
 
   @Override
-  public void overflowed(String how) {
-    time.after(0, () -> pool.reject(how));
+  public void overflowed(String reason) {
+    time.after(0, () -> pool.recordViolation(reason));
   }
 
   @Override
-  public void ended(String how) {
-    time.after(0, () -> end(how));
+  public void ended(String reason) {
+    time.after(0, () -> handleExit(reason));
   }
 
-  private void end(String how) {
+  private void handleExit(String reason) {
     if (ended) {
       return;
     }
     ended = true;
-    if (!answered) {
-      pool.endedWithoutAnswer(how);
+    if (!hasAnswered) {
+      pool.endedWithoutAnswer(reason);
     }
     Map<Long, Request> lost = new TreeMap<>(unanswered);
     unanswered.clear();
     lost.forEach((id, request) ->
         request.done.accept(
             new ClientProgramProtocol.Result(
-                id, Op.Type.INFO, MissingNode.getInstance(), "client " + how)));
-    tellIfIdle();
+                id, Op.Type.INFO, MissingNode.getInstance(), "client " + reason)));
+    notifyIfIdle();
   }
 
   /** Ends the program. */

@@ -20,17 +20,17 @@ import minos.time.Time;
 /**
  * A client that sends the requests of a store description, one for each operation.
  *
- * <p>It repeats a request only if that contains an id by which the store recognizes it. The second
- * attempt goes to the next server.
+ * <p>It retries a request only if the request contains an id by which the store detects duplicates.
+ * The second attempt goes to the next server.
  */
 public final class DescribedStoreClient implements Client {
-  private static final Duration PATIENCE = Duration.ofSeconds(2);
+  private static final Duration CHANGE_TIMEOUT = Duration.ofSeconds(2);
 
   /**
-   * Longer, since a node that is cut off may wait for its leader before it answers with an old
+   * Reads get more time, since a partitioned node may wait for its leader before it returns a stale
    * value.
    */
-  private static final Duration READ_PATIENCE = Duration.ofSeconds(4);
+  private static final Duration READ_TIMEOUT = Duration.ofSeconds(4);
 
   /** With more attempts, an operation could take longer than the run waits for it. */
   private static final int ATTEMPTS_MAX = 2;
@@ -39,55 +39,64 @@ public final class DescribedStoreClient implements Client {
   private static final int RECORDED_LENGTH = 500;
 
   private final StoreDescription store;
-  private final List<ServerLocation> sites;
+  private final List<ServerLocation> servers;
   private final List<String> names;
-  private final RequestSender asker;
+  private final RequestSender sender;
   private final Time time;
-  private int current;
+  private int currentServer;
 
   /**
-   * @param first index of the server to begin with
+   * Creates a client for the given servers.
+   *
+   * @param first the index of the server to use first
    */
   public DescribedStoreClient(
       StoreDescription store,
-      List<ServerLocation> sites,
-      RequestSender asker,
+      List<ServerLocation> servers,
+      RequestSender sender,
       int first,
       Time time) {
     this.store = store;
-    this.sites = sites;
-    this.names = sites.stream().map(ServerLocation::node).toList();
-    this.asker = asker;
-    this.current = first % sites.size();
+    this.servers = servers;
+    this.names = servers.stream().map(ServerLocation::node).toList();
+    this.sender = sender;
+    this.currentServer = first % servers.size();
     this.time = time;
   }
 
   @Override
   public void invoke(Op invocation, Consumer<Completion> done) {
-    current = Client.position(invocation, names, current);
+    currentServer = Client.position(invocation, names, currentServer);
     ExchangeLog log = new ExchangeLog(RECORDED_LENGTH);
-    ask(invocation, 1, log, completion -> done.accept(log.addTo(completion)));
+    send(invocation, 1, log, completion -> done.accept(log.addTo(completion)));
   }
 
-  private void ask(Op op, int attempt, ExchangeLog log, Consumer<Completion> done) {
-    ServerLocation site = sites.get(current);
-    RequestDescription call = store.clients().call(op);
-    Map<String, String> places = values(site, call.request(), op);
-    Duration patience =
-        store.clients().connection().timeout().orElse(call.changes() ? PATIENCE : READ_PATIENCE);
-    // Interprets the answer beside the loop, since a large one takes long.
+  private void send(Op op, int attempt, ExchangeLog log, Consumer<Completion> done) {
+    ServerLocation server = servers.get(currentServer);
+    RequestDescription call = store.clients().requestFor(op);
+    Map<String, String> placeholders = placeholderValues(server, call.request(), op);
+    Duration timeout =
+        store
+            .clients()
+            .connection()
+            .timeout()
+            .orElse(call.mayChangeState() ? CHANGE_TIMEOUT : READ_TIMEOUT);
+    // Parses the answer off the event loop, since a large answer takes long.
     time.offload(
-        () -> call.completion(op, asker.askWhole(call, places, patience, log), site.node()),
+        () ->
+            call.completion(
+                op, sender.askForCompleteAnswer(call, placeholders, timeout, log), server.node()),
         ended ->
-            end(op, call.request(), attempt, log, ended.orThrow(RuntimeException.class), done));
+            completeOrRetry(
+                op, call.request(), attempt, log, ended.orThrow(RuntimeException.class), done));
   }
 
   /**
-   * Ends an operation, or sends its request again if its outcome is unknown and the store
-   * recognizes the request. Once it was unknown, only a success ends the doubt: the first request
-   * may still take effect after the second one was refused.
+   * Completes an operation, or retries it if its outcome is unknown and the store detects
+   * duplicates. After an unknown outcome, only a success is conclusive: the first request may still
+   * take effect after the second was refused.
    */
-  private void end(
+  private void completeOrRetry(
       Op op,
       RequestTemplate request,
       int attempt,
@@ -99,16 +108,17 @@ public final class DescribedStoreClient implements Client {
       done.accept(completion);
     } else if (attempt < ATTEMPTS_MAX
         && !completion.extra().containsKey(UnreadableAnswerException.FIELD)) {
-      current = (current + 1) % sites.size();
-      ask(op, attempt + 1, log, done);
+      currentServer = (currentServer + 1) % servers.size();
+      send(op, attempt + 1, log, done);
     } else {
       done.accept(new Completion(Op.Type.INFO, completion.value(), completion.extra()));
     }
   }
 
   /** The values of the placeholders in a request. */
-  public static Map<String, String> values(ServerLocation server, RequestTemplate request, Op op) {
-    Map<String, String> values = Placeholders.ofClient(server, request.destination());
+  public static Map<String, String> placeholderValues(
+      ServerLocation server, RequestTemplate request, Op op) {
+    Map<String, String> values = Placeholders.clientValues(server, request.destination());
     values.put("key", String.valueOf(op.key()));
     values.put(Placeholders.REQUEST_ID, String.valueOf(op.index()));
     values.put(
@@ -119,7 +129,7 @@ public final class DescribedStoreClient implements Client {
     } else if (op.extra().containsKey(BALLAST) && !request.hasValueInJson()) {
       values.put("value", String.valueOf(op.value()));
     } else {
-      values.put("value", ClientProgramProtocol.text(op.value()));
+      values.put("value", ClientProgramProtocol.toJson(op.value()));
     }
     return values;
   }

@@ -9,75 +9,79 @@ import minos.store.request.StoreOperations;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A client that passes each operation to a client program of the user, also before earlier ones
- * have ended. It keeps its program as long as its operations go to the same server.
+ * A client that passes each operation to the user's client program, even while earlier operations
+ * are pending. It keeps the same program as long as its operations go to the same server.
  */
 public final class ExternalProgramClient implements Client {
 
   private final ClientProgramPool pool;
   private int server;
 
-  private @Nullable ClientProgramSession connection;
+  private @Nullable ClientProgramSession session;
 
   /**
-   * @param server index of the server to begin with
+   * Creates a client and takes a program from the pool.
+   *
+   * @param server the index of the server to use first
    */
   public ExternalProgramClient(ClientProgramPool pool, int server) {
     this.pool = pool;
     this.server = server % pool.nodes().size();
-    // At once: a driver may need seconds to load.
-    this.connection = pool.connect(this.server);
+    // Connect now, since a driver may need seconds to load.
+    this.session = pool.connect(this.server);
   }
 
   @Override
   public void prepare(Op read, Runnable ready) {
-    if (connection == null || connection.hasEnded()) {
+    if (session == null || session.hasEnded()) {
       ready.run();
     } else {
-      connection.request(read, result -> ready.run());
+      session.request(read, result -> ready.run());
     }
   }
 
   @Override
   public void invoke(Op invocation, Consumer<Completion> done) {
     pool.requireUsable();
-    int wanted = Client.position(invocation, pool.nodes(), server);
-    if (wanted != server) {
-      leave();
-      server = wanted;
+    int targetServer = Client.position(invocation, pool.nodes(), server);
+    if (targetServer != server) {
+      releaseWhenIdle();
+      server = targetServer;
     }
-    if (connection == null || connection.hasEnded()) {
-      connection = pool.connect(server);
+    if (session == null || session.hasEnded()) {
+      session = pool.connect(server);
     }
-    ClientProgramSession used = connection;
-    used.request(invocation, result -> done.accept(completion(invocation, result, used.node())));
+    ClientProgramSession currentSession = session;
+    currentSession.request(
+        invocation, result -> done.accept(completion(invocation, result, currentSession.node())));
   }
 
   public static Completion completion(Op op, ClientProgramProtocol.Result result, String node) {
     if (result.type() == Op.Type.OK) {
       return new Completion(Op.Type.OK, result.historyValue(op), Map.of("node", node));
     }
-    // A read without an answer changed nothing, whatever became of it.
-    Op.Type type = StoreOperations.changes(StoreOperations.name(op)) ? result.type() : Op.Type.FAIL;
+    // A read changes nothing, so an unanswered read counts as failed.
+    Op.Type type =
+        StoreOperations.mayChangeState(StoreOperations.name(op)) ? result.type() : Op.Type.FAIL;
     String error = result.error().isEmpty() ? "no reason given" : result.error();
-    return StoreOperations.ended(type, op, error, node);
+    return StoreOperations.errorCompletion(type, op, error, node);
   }
 
   /** Returns the program to the pool once it has answered the requests of all processes. */
-  private void leave() {
-    if (connection != null) {
-      ClientProgramSession left = connection;
-      left.whenIdle(() -> pool.giveBack(left));
-      connection = null;
+  private void releaseWhenIdle() {
+    if (session != null) {
+      ClientProgramSession oldSession = session;
+      oldSession.whenIdle(() -> pool.release(oldSession));
+      session = null;
     }
   }
 
   /** Returns the program to the pool. */
   @Override
   public void close() {
-    if (connection != null) {
-      pool.giveBack(connection);
-      connection = null;
+    if (session != null) {
+      pool.release(session);
+      session = null;
     }
   }
 }

@@ -20,18 +20,18 @@ final class LogClient extends PositionedClient {
       "a poll returns pairs of offset and message by log: {\"3\": [[0, 7]]}";
 
   /** For each log that any client has sent to, the offset after its last acknowledged message. */
-  private final Map<String, Long> ends;
+  private final Map<String, Long> endOffsets;
 
   private Map<String, Long> positions = new TreeMap<>();
 
-  LogClient(Client store, Time time, Map<String, Long> ends) {
+  LogClient(Client store, Time time, Map<String, Long> endOffsets) {
     super(store, time);
-    this.ends = ends;
+    this.endOffsets = endOffsets;
   }
 
   @Override
   public void prepare(Op read, Runnable ready) {
-    store.prepare(ReaderPositions.sent(read, ReaderPositions.LOGS), ready);
+    delegate.prepare(ReaderPositions.exampleRequest(read, ReaderPositions.LOG_WORKLOAD), ready);
   }
 
   @Override
@@ -41,33 +41,40 @@ final class LogClient extends PositionedClient {
       case "send" -> send(op, List.of(arguments), done);
       case "send-commit", "send-abort" -> send(op, arguments, done);
       case "poll" -> readOnce(new Poll(op, positions), done);
-      case "poll-all" -> readToEnd(new Poll(op, offsets(ends.keySet(), Map.of())), done);
+      case "poll-all" -> readToEnd(new Poll(op, offsets(endOffsets.keySet(), Map.of())), done);
       default -> assign(op, offsets(arguments, positions), done);
     }
   }
 
   /**
+   * Sends messages and records their acknowledged offsets.
+   *
    * @param sends pairs of log and message
    */
   private void send(Op op, List<?> sends, Consumer<Completion> done) {
     List<String> logs =
         sends.stream().map(it -> String.valueOf(((List<?>) it).getFirst())).toList();
-    logs.forEach(log -> ends.putIfAbsent(log, 0L));
-    store.invoke(
+    logs.forEach(log -> endOffsets.putIfAbsent(log, 0L));
+    delegate.invoke(
         op,
-        sent -> {
+        completion -> {
           List<?> offsets =
-              sent.value() instanceof List<?> list ? list : Collections.singletonList(sent.value());
+              completion.value() instanceof List<?> list
+                  ? list
+                  : Collections.singletonList(completion.value());
           for (int i = 0; i < Math.min(logs.size(), offsets.size()); i++) {
-            if (sent.type() == Op.Type.OK && offsets.get(i) instanceof Long offset) {
-              ends.merge(logs.get(i), offset + 1, Math::max);
+            if (completion.type() == Op.Type.OK && offsets.get(i) instanceof Long offset) {
+              endOffsets.merge(logs.get(i), offset + 1, Math::max);
             }
           }
-          done.accept(sent);
+          done.accept(completion);
         });
   }
 
-  /** Asks the store, too, since a success would otherwise show a store as available that is not. */
+  /**
+   * Assigns logs to this client. Also polls the store, since a purely local success would make an
+   * unavailable store look available.
+   */
   private void assign(Op op, Map<String, Long> assigned, Consumer<Completion> done) {
     readOnce(
         new Poll(op, new TreeMap<>(assigned)),
@@ -87,15 +94,17 @@ final class LogClient extends PositionedClient {
   }
 
   private final class Poll implements Reading {
-    private final Op cause;
+    private final Op invocation;
     private final Map<String, Long> offsets;
     private final Map<String, List<List<?>>> received = new TreeMap<>();
 
     /**
-     * @param offsets are advanced
+     * Creates a poll.
+     *
+     * @param offsets where to read each log; updated in place as messages arrive
      */
-    Poll(Op cause, Map<String, Long> offsets) {
-      this.cause = cause;
+    Poll(Op invocation, Map<String, Long> offsets) {
+      this.invocation = invocation;
       this.offsets = offsets;
       if (offsets.isEmpty()) {
         offsets.put("0", 0L);
@@ -104,11 +113,11 @@ final class LogClient extends PositionedClient {
 
     @Override
     public Op request() {
-      return ReaderPositions.poll(cause, offsets);
+      return ReaderPositions.poll(invocation, offsets);
     }
 
     @Override
-    public boolean take(@Nullable Object result) {
+    public boolean addResult(@Nullable Object result) {
       if (!(result instanceof Map<?, ?> byLog)) {
         throw unexpected(result, EXPECTED);
       }
@@ -124,7 +133,7 @@ final class LogClient extends PositionedClient {
 
     @Override
     public boolean isComplete() {
-      return ends.entrySet().stream()
+      return endOffsets.entrySet().stream()
           .allMatch(end -> offsets.getOrDefault(end.getKey(), 0L) >= end.getValue());
     }
 

@@ -17,38 +17,39 @@ import minos.time.Time;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A client that remembers how far it has read, and tells the store with each request, so that the
- * store's own client needs no state.
+ * A client that remembers how far it has read and sends that position with each request, so that
+ * the store's own client needs no state.
  *
  * @see ReaderPositions
  */
 public abstract class PositionedClient implements Client {
-  private static final long PAUSE_NANOS = 100_000_000;
+  private static final long RETRY_PAUSE_NANOS = 100_000_000;
 
   /**
-   * A server may lag behind; after this many answers without news, what is still missing counts as
-   * lost.
+   * A server may lag behind; after this many answers without new data, whatever is still missing
+   * counts as lost.
    */
   private static final int EMPTY_ANSWERS_MAX = 20;
 
-  final Client store;
+  final Client delegate;
   private final Time time;
   private boolean closed;
 
-  PositionedClient(Client store, Time time) {
-    this.store = store;
+  PositionedClient(Client delegate, Time time) {
+    this.delegate = delegate;
     this.time = time;
   }
 
-  /** Returns what turns the plain clients of one run into those that its workload needs. */
+  /** Returns a function that wraps the plain clients of one run as its workload requires. */
   public static UnaryOperator<Client> of(String workload, Time time) {
     Map<String, Long> logEnds = new TreeMap<>();
-    WatchClient.Shared changes = new WatchClient.Shared(new HashSet<>(), new AtomicLong());
+    WatchClient.SharedState watchState =
+        new WatchClient.SharedState(new HashSet<>(), new AtomicLong());
     return client ->
         switch (workload) {
-          case ReaderPositions.LOGS, ReaderPositions.LOG_TRANSACTIONS ->
+          case ReaderPositions.LOG_WORKLOAD, ReaderPositions.LOG_TXN_WORKLOAD ->
               new LogClient(client, time, logEnds);
-          case ReaderPositions.WATCHES -> new WatchClient(client, time, changes);
+          case ReaderPositions.WATCH_WORKLOAD -> new WatchClient(client, time, watchState);
           default -> client;
         };
   }
@@ -57,10 +58,10 @@ public abstract class PositionedClient implements Client {
   interface Reading {
     Op request();
 
-    /** Takes the result of a request, and returns whether it had anything new. */
-    boolean take(@Nullable Object result);
+    /** Adds the result of a request, and returns whether it contained anything new. */
+    boolean addResult(@Nullable Object result);
 
-    /** Whether it has got all that was acknowledged. */
+    /** Whether everything that was acknowledged has been received. */
     boolean isComplete();
 
     /** The value of the operation in the history. */
@@ -68,10 +69,10 @@ public abstract class PositionedClient implements Client {
   }
 
   final void readOnce(Reading reading, Consumer<Completion> done) {
-    store.invoke(
+    delegate.invoke(
         reading.request(),
         answer -> {
-          boolean unused = answer.type() == Op.Type.OK && reading.take(answer.value());
+          boolean unused = answer.type() == Op.Type.OK && reading.addResult(answer.value());
           done.accept(completion(reading, answer));
         });
   }
@@ -84,17 +85,17 @@ public abstract class PositionedClient implements Client {
     if (closed) {
       return;
     }
-    store.invoke(
+    delegate.invoke(
         reading.request(),
         answer -> {
-          if (answer.type() == Op.Type.OK && reading.take(answer.value())) {
+          if (answer.type() == Op.Type.OK && reading.addResult(answer.value())) {
             readToEnd(reading, 0, done);
           } else if (answer.type() != Op.Type.OK
               || reading.isComplete()
               || emptyAnswers == EMPTY_ANSWERS_MAX) {
             done.accept(completion(reading, answer));
           } else {
-            time.after(PAUSE_NANOS, () -> readToEnd(reading, emptyAnswers + 1, done));
+            time.after(RETRY_PAUSE_NANOS, () -> readToEnd(reading, emptyAnswers + 1, done));
           }
         });
   }
@@ -119,7 +120,7 @@ public abstract class PositionedClient implements Client {
 
   static ClientContractViolationException unexpected(@Nullable Object result, String expected) {
     return new ClientContractViolationException(
-        "the client returned %.100s; %s".formatted(ClientProgramProtocol.text(result), expected));
+        "the client returned %.100s; %s".formatted(ClientProgramProtocol.toJson(result), expected));
   }
 
   static long position(List<?> pair) {
@@ -129,6 +130,6 @@ public abstract class PositionedClient implements Client {
   @Override
   public void close() {
     closed = true;
-    store.close();
+    delegate.close();
   }
 }

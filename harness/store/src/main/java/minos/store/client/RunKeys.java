@@ -20,19 +20,22 @@ import minos.store.request.StoreOperations;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps the data of a run apart from all other data of an attached store. Built-in clients put a
- * prefix before their keys and tables; for other clients, whose stores may know only numbers, each
- * key is raised by a large number. The history has the plain keys. Operations that the store would
- * get without such a key are refused.
+ * Keeps the data of a run apart from all other data of an attached store. Built-in clients prefix
+ * their keys and tables. For other clients, whose stores may accept only numbers, a large offset is
+ * added to each key. The history contains the original keys. Operations that would reach the store
+ * without such a key are refused.
  */
 public final class RunKeys {
   /** Keeps keys below 2^53, so that JavaScript reads them exactly. */
   private static final long KEYS_PER_RUN = 10_000_000;
 
-  /** Keys from 0 to below this one are raised; all others take the places after them in turn. */
-  private static final long RAISED_KEYS = KEYS_PER_RUN / 2;
+  /**
+   * Keys from 0 up to this limit, exclusive, only get the offset added; all other keys are assigned
+   * the following slots in turn.
+   */
+  private static final long DIRECT_KEY_LIMIT = KEYS_PER_RUN / 2;
 
-  private static final Set<String> GET_NO_KEY =
+  private static final Set<String> KEYLESS_OPERATIONS =
       Set.of("txn", "send", "send-commit", "send-abort", "poll");
   private static final Pattern NUMBER = Pattern.compile("0|[1-9]\\d{0,17}");
 
@@ -41,10 +44,12 @@ public final class RunKeys {
   private final long offset;
 
   /** A removal for each register that may have been written. */
-  private final Map<Long, Op> registers = new ConcurrentSkipListMap<>();
+  private final Map<Long, Op> removalsByKey = new ConcurrentSkipListMap<>();
 
-  /** The place in the range of the run, by each key that is negative or too large to be raised. */
-  private final Map<Long, Long> places = new HashMap<>();
+  /**
+   * The slot in the run's key range for each key that is negative or too large for a plain offset.
+   */
+  private final Map<Long, Long> slotsByKey = new HashMap<>();
 
   private volatile boolean hasOtherObjects;
 
@@ -55,7 +60,7 @@ public final class RunKeys {
     this.offset = store.clients().driver().isPresent() ? 0 : number * KEYS_PER_RUN;
   }
 
-  /** For built-in clients; empty if the store is not attached. */
+  /** The key prefix for built-in clients; empty if the store is not attached. */
   public String prefix() {
     return prefix;
   }
@@ -81,7 +86,7 @@ public final class RunKeys {
 
   /** The operations that remove the registers of the run. */
   public Collection<Op> removals() {
-    return registers.values();
+    return removalsByKey.values();
   }
 
   /** Whether the run has changed objects that no operation removes, such as queues. */
@@ -89,18 +94,18 @@ public final class RunKeys {
     return hasOtherObjects;
   }
 
-  public Client around(Client client) {
+  public Client wrap(Client client) {
     return offset == 0
         ? client
         : new Client() {
           @Override
           public void invoke(Op op, Consumer<Completion> done) {
-            client.invoke(sent(op), completion -> done.accept(received(op, completion)));
+            client.invoke(toStore(op), completion -> done.accept(fromStore(op, completion)));
           }
 
           @Override
           public void prepare(Op read, Runnable ready) {
-            client.prepare(sent(read), ready);
+            client.prepare(toStore(read), ready);
           }
 
           @Override
@@ -111,12 +116,13 @@ public final class RunKeys {
   }
 
   /**
-   * The operation as the store gets it; one without a key, as those of a bank, gets the first.
+   * Translates the keys of an operation for the store. An operation without a key, as in the bank
+   * workload, gets the run's first key.
    *
-   * @throws IllegalArgumentException if it could touch other data. Workloads are refused before the
-   *     run by a sample of their operations, which may miss a rare one
+   * @throws IllegalArgumentException if the operation could touch other data. Workloads are checked
+   *     before the run, but only by a sample that may miss a rare operation
    */
-  public Op sent(Op op) {
+  public Op toStore(Op op) {
     if (offset == 0) {
       return op;
     }
@@ -125,7 +131,10 @@ public final class RunKeys {
       throw new IllegalArgumentException(obstacle.get());
     }
     Object key = op.key();
-    Object usual = GET_NO_KEY.contains(op.f()) && KeysInValues.areIn(op) ? null : (Object) offset;
+    Object defaultKey =
+        KEYLESS_OPERATIONS.contains(op.f()) && KeysInValues.hasKeysInValue(op)
+            ? null
+            : (Object) offset;
     Op sent =
         new Op(
             op.index(),
@@ -133,81 +142,89 @@ public final class RunKeys {
             op.process(),
             op.type(),
             op.f(),
-            key == null ? usual : raised(key),
-            KeysInValues.replace(op, op.value(), this::raised),
+            key == null ? defaultKey : toStoreKey(key),
+            KeysInValues.replace(op, op.value(), this::toStoreKey),
             op.extra());
-    if (StoreOperations.changes(op.f())) {
-      remember(sent);
+    if (StoreOperations.mayChangeState(op.f())) {
+      trackForRemoval(sent);
     }
     return sent;
   }
 
   /**
-   * @param op as the history has it
+   * Translates the keys of a result back for the history.
+   *
+   * @param op the operation with its original keys
    */
-  public Client.Completion received(Op op, Client.Completion completion) {
+  public Client.Completion fromStore(Op op, Client.Completion completion) {
     if (offset == 0) {
       return completion;
     }
-    Object own = withoutOthers(op, completion.value());
+    Object runData = withoutForeignData(op, completion.value());
     Map<String, Object> extra = new HashMap<>(completion.extra());
-    if (!Objects.equals(own, completion.value())) {
-      extra.remove(Op.EXCHANGE); // the raw answer has the data of others
+    if (!Objects.equals(runData, completion.value())) {
+      extra.remove(Op.EXCHANGE); // The raw answer contains data from outside the run.
     }
-    Object value = KeysInValues.replace(op, own, key -> plain(key).orElse(key));
+    Object value = KeysInValues.replace(op, runData, key -> toHistoryKey(key).orElse(key));
     return new Client.Completion(completion.type(), value, extra);
   }
 
-  /** A read may return objects of others, too, which must neither count nor be recorded. */
-  private @Nullable Object withoutOthers(Op op, @Nullable Object result) {
+  /**
+   * Removes objects that are not the run's from the result of a read; they must be neither checked
+   * nor recorded.
+   */
+  private @Nullable Object withoutForeignData(Op op, @Nullable Object result) {
     boolean readsByKey =
         KeysInValues.readsAllAccounts(op)
-            || (KeysInValues.areIn(op) && !StoreOperations.changes(op.f()));
+            || (KeysInValues.hasKeysInValue(op) && !StoreOperations.mayChangeState(op.f()));
     if (!readsByKey || !(result instanceof Map<?, ?> byKey)) {
       return result;
     }
-    Map<String, @Nullable Object> own = new TreeMap<>();
-    byKey.forEach((key, value) -> own.put(String.valueOf(key), value));
-    own.keySet().removeIf(key -> plain(key).isEmpty());
-    return own;
+    Map<String, @Nullable Object> runData = new TreeMap<>();
+    byKey.forEach((key, value) -> runData.put(String.valueOf(key), value));
+    runData.keySet().removeIf(key -> toHistoryKey(key).isEmpty());
+    return runData;
   }
 
-  private void remember(Op sent) {
+  private void trackForRemoval(Op sent) {
     if (StoreOperations.object(sent).equals("register") && sent.key() instanceof Long key) {
-      registers.computeIfAbsent(key, RunKeys::removal);
+      removalsByKey.computeIfAbsent(key, RunKeys::removal);
     } else {
       hasOtherObjects = true;
     }
   }
 
-  private synchronized Object raised(Object key) {
+  private synchronized Object toStoreKey(Object key) {
     if (key instanceof Long number) {
-      return number >= 0 && number < RAISED_KEYS
+      return number >= 0 && number < DIRECT_KEY_LIMIT
           ? offset + number
-          : offset + places.computeIfAbsent(number, any -> RAISED_KEYS + places.size());
+          : offset
+              + slotsByKey.computeIfAbsent(number, any -> DIRECT_KEY_LIMIT + slotsByKey.size());
     }
     String name = key.toString();
     return NUMBER.matcher(name).matches()
-        ? raised(Long.valueOf(name)).toString()
+        ? toStoreKey(Long.valueOf(name)).toString()
         : offset + "-" + name;
   }
 
-  /** The reverse of {@link #raised}; empty for a key that is not the run's. */
-  private synchronized Optional<Object> plain(Object key) {
+  /** The reverse of {@link #toStoreKey}; empty for a key that is not the run's. */
+  private synchronized Optional<Object> toHistoryKey(Object key) {
     if (key instanceof Long number) {
-      long place = number - offset;
-      return place >= 0 && place < RAISED_KEYS
-          ? Optional.<Object>of(place)
-          : places.entrySet().stream()
-              .filter(taken -> taken.getValue() == place)
+      long slot = number - offset;
+      return slot >= 0 && slot < DIRECT_KEY_LIMIT
+          ? Optional.<Object>of(slot)
+          : slotsByKey.entrySet().stream()
+              .filter(taken -> taken.getValue() == slot)
               .<Object>map(Map.Entry::getKey)
               .findFirst();
     }
     String name = key.toString();
     if (NUMBER.matcher(name).matches()) {
-      return plain(Long.valueOf(name)).map(Object::toString);
+      return toHistoryKey(Long.valueOf(name)).map(Object::toString);
     }
-    String begin = offset + "-";
-    return name.startsWith(begin) ? Optional.of(name.substring(begin.length())) : Optional.empty();
+    String namePrefix = offset + "-";
+    return name.startsWith(namePrefix)
+        ? Optional.of(name.substring(namePrefix.length()))
+        : Optional.empty();
   }
 }

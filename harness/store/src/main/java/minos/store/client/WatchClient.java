@@ -15,29 +15,31 @@ import minos.time.Time;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A client for the workload {@code watch}: goes on after the last revision that it has got, at
- * whichever server.
+ * A client for the workload {@code watch}: resumes after the last revision that it received, on any
+ * server.
  */
 final class WatchClient extends PositionedClient {
-  private final Shared shared;
+  private final SharedState shared;
   private long position;
 
   /**
+   * The state that all watch clients of a run share.
+   *
    * @param acknowledged the values of the writes that succeeded
-   * @param latest the revision at which a new client begins, so that it need not get all changes
-   *     again
+   * @param latestRevision the revision at which a new client starts, so that it need not fetch all
+   *     changes again
    */
-  record Shared(Set<Object> acknowledged, AtomicLong latest) {}
+  record SharedState(Set<Object> acknowledged, AtomicLong latestRevision) {}
 
-  WatchClient(Client store, Time time, Shared shared) {
+  WatchClient(Client store, Time time, SharedState shared) {
     super(store, time);
     this.shared = shared;
-    this.position = shared.latest.get();
+    this.position = shared.latestRevision.get();
   }
 
   @Override
   public void prepare(Op read, Runnable ready) {
-    store.prepare(ReaderPositions.sent(read, ReaderPositions.WATCHES), ready);
+    delegate.prepare(ReaderPositions.exampleRequest(read, ReaderPositions.WATCH_WORKLOAD), ready);
   }
 
   @Override
@@ -48,14 +50,14 @@ final class WatchClient extends PositionedClient {
         readOnce(
             watch,
             answer -> {
-              position = watch.reached;
-              shared.latest.set(position);
+              position = watch.lastRevision;
+              shared.latestRevision.set(position);
               done.accept(answer);
             });
       }
       case "watch-all" -> readToEnd(new Watch(op, 0), done);
       default ->
-          store.invoke(
+          delegate.invoke(
               op,
               written -> {
                 if (written.type() == Op.Type.OK) {
@@ -67,31 +69,31 @@ final class WatchClient extends PositionedClient {
   }
 
   private final class Watch implements Reading {
-    private final Op cause;
-    private final long after;
+    private final Op invocation;
+    private final long afterRevision;
     private final List<List<?>> changes = new ArrayList<>();
-    private long reached;
+    private long lastRevision;
 
-    Watch(Op cause, long after) {
-      this.cause = cause;
-      this.after = after;
-      this.reached = after;
+    Watch(Op invocation, long afterRevision) {
+      this.invocation = invocation;
+      this.afterRevision = afterRevision;
+      this.lastRevision = afterRevision;
     }
 
     @Override
     public Op request() {
-      return ReaderPositions.watch(cause, reached);
+      return ReaderPositions.watch(invocation, lastRevision);
     }
 
     @Override
-    public boolean take(@Nullable Object result) {
-      long before = reached;
+    public boolean addResult(@Nullable Object result) {
+      long before = lastRevision;
       for (List<?> change :
           pairs(result, "a watch returns pairs of revision and value: [[8, 3], [9, 4]]")) {
         changes.add(change);
-        reached = Math.max(reached, position(change));
+        lastRevision = Math.max(lastRevision, position(change));
       }
-      return reached > before;
+      return lastRevision > before;
     }
 
     @Override
@@ -104,7 +106,7 @@ final class WatchClient extends PositionedClient {
 
     @Override
     public Object value() {
-      return Map.of("after", after, "changes", changes);
+      return Map.of("after", afterRevision, "changes", changes);
     }
   }
 }

@@ -19,7 +19,7 @@ import minos.local.Folders;
 
 /** The container that Docker Compose would create for a service from its image. */
 public record ComposeContainer(ComposeService service, ImageDefaults image) {
-  private static final int COPIES_MAX = 50;
+  private static final int COPIED_FILES_MAX = 50;
   private static final long COPIED_BYTES_MAX = 4L << 20;
 
   /**
@@ -28,8 +28,9 @@ public record ComposeContainer(ComposeService service, ImageDefaults image) {
    */
   public List<String> command() {
     List<String> words = new ArrayList<>(service.program().entrypoint().orElse(image.entrypoint()));
-    List<String> usual = service.program().entrypoint().isPresent() ? List.of() : image.arguments();
-    words.addAll(service.program().command().orElse(usual));
+    List<String> defaultArguments =
+        service.program().entrypoint().isPresent() ? List.of() : image.arguments();
+    words.addAll(service.program().command().orElse(defaultArguments));
     return words;
   }
 
@@ -39,8 +40,8 @@ public record ComposeContainer(ComposeService service, ImageDefaults image) {
   }
 
   /**
-   * The folders that may have the data of the container: its volumes, the empty folders of this
-   * machine that it may write to, and the volumes of its image. Each run gets empty ones instead.
+   * The folders that may hold the container's data: its volumes, its writable mounts of empty local
+   * folders, and the volumes of its image. Each run replaces them with empty volumes.
    */
   public List<String> volumes() {
     List<ComposeService.Mount> writable =
@@ -63,18 +64,20 @@ public record ComposeContainer(ComposeService service, ImageDefaults image) {
     try {
       return !Files.exists(folder) || Folders.children(folder).isEmpty();
     } catch (IOException e) {
-      return false; // a file
+      return false; // The path is a file.
     }
   }
 
   /**
-   * @param data the folders that get empty volumes
-   * @param own the files that it gets, which are not mounted
+   * Returns the container's settings, with local files mounted read-only.
+   *
+   * @param dataFolders the folders that get empty volumes
+   * @param copiedFiles the files that are copied into the container instead of being mounted
    */
-  public ContainerSettings settings(List<String> data, List<ServerFile> own) {
+  public ContainerSettings settings(List<String> dataFolders, List<ServerFile> copiedFiles) {
     Map<String, String> readOnly = new LinkedHashMap<>();
-    for (ComposeService.Mount mount : fromHere(data)) {
-      if (own.stream().noneMatch(file -> file.path().startsWith(mount.target()))
+    for (ComposeService.Mount mount : bindMounts(dataFolders)) {
+      if (copiedFiles.stream().noneMatch(file -> file.path().startsWith(mount.target()))
           || (mount.readOnly() && Files.isDirectory(Path.of(mount.source())))) {
         readOnly.put(mount.target(), mount.source());
       }
@@ -89,11 +92,11 @@ public record ComposeContainer(ComposeService service, ImageDefaults image) {
   }
 
   /**
-   * Copies of the files of this machine that it may write to, so that a run never changes the
-   * user's. Large folders are mounted read-only instead.
+   * Copies the local files that the container may write to, so that a run never changes the user's
+   * originals. Large folders are mounted read-only instead.
    */
-  public List<ServerFile> copies(List<String> data) {
-    return fromHere(data).stream()
+  public List<ServerFile> copies(List<String> dataFolders) {
+    return bindMounts(dataFolders).stream()
         .filter(mount -> !mount.readOnly())
         .flatMap(mount -> copies(Path.of(mount.source()), Path.of(mount.target())).stream())
         .toList();
@@ -101,21 +104,21 @@ public record ComposeContainer(ComposeService service, ImageDefaults image) {
 
   private static List<ServerFile> copies(Path source, Path target) {
     try (Stream<Path> all = Files.walk(source, FileVisitOption.FOLLOW_LINKS)) {
-      List<Path> files = all.filter(Files::isRegularFile).limit(COPIES_MAX + 1).toList();
-      if (files.size() > COPIES_MAX
+      List<Path> files = all.filter(Files::isRegularFile).limit(COPIED_FILES_MAX + 1).toList();
+      if (files.size() > COPIED_FILES_MAX
           || files.stream().mapToLong(file -> file.toFile().length()).sum() > COPIED_BYTES_MAX) {
         return List.of();
       }
       return ServerFile.copies(files, source, target);
     } catch (IOException | UncheckedIOException e) {
-      return List.of(); // The engine may be allowed to read it.
+      return List.of(); // The Docker engine may still have permission to read the source.
     }
   }
 
-  private List<ComposeService.Mount> fromHere(List<String> data) {
+  private List<ComposeService.Mount> bindMounts(List<String> dataFolders) {
     return service.mounts().stream()
         .filter(mount ->
-            !mount.source().isEmpty() && !data.contains(Path.of(mount.target()).toString()))
+            !mount.source().isEmpty() && !dataFolders.contains(Path.of(mount.target()).toString()))
         .toList();
   }
 }

@@ -24,14 +24,14 @@ import minos.yaml.YamlNode;
 import minos.yaml.YamlParser;
 
 /**
- * A file of Docker Compose, as Compose resolves it. Where that is not installed, Minos reads the
- * file itself, and names what it has left out.
+ * A Docker Compose file, as Compose resolves it. If Compose is not installed, Minos parses the file
+ * itself and lists what it ignored.
  *
- * @param file its path, as the user gave it
- * @param project the first part of the names of its containers
+ * @param file the path, as the user gave it
+ * @param project the prefix of the container names
  * @param services in the order of the file
- * @param profiles those that the environment has chosen
- * @param ignored what Minos does not apply of the file as a whole
+ * @param profiles the profiles that the environment selects
+ * @param ignored the file-level features that Minos does not apply
  */
 public record ComposeFile(
     String file,
@@ -40,48 +40,50 @@ public record ComposeFile(
     List<String> profiles,
     List<String> ignored) {
   /** The names under which Compose finds a file, the preferred one first. */
-  public static final List<String> NAMES =
+  public static final List<String> STANDARD_FILE_NAMES =
       List.of("compose.yaml", "compose.yml", "docker-compose.yml", "docker-compose.yaml");
 
   private static final String SERVICES = "services";
 
   /**
-   * @param path of the file; a file {@code .env} beside it may set variables
-   * @param chosen variables that take precedence over those, and over the environment
-   * @throws MalformedYamlException with one line that names the mistake and its line
+   * Reads a compose file, with Docker Compose if possible.
+   *
+   * @param path the file; a file {@code .env} beside it may set variables
+   * @param overrides variables that override {@code .env} and the environment
+   * @throws MalformedYamlException with a one-line message that names the mistake and its line
    */
-  public static ComposeFile read(Path path, Map<String, String> chosen) throws IOException {
-    // First, since it refuses files whose aliases multiply.
-    YamlNode written =
+  public static ComposeFile read(Path path, Map<String, String> overrides) throws IOException {
+    // Parse before calling Compose, since this parser rejects files whose aliases expand too much.
+    YamlNode sourceTree =
         YamlParser.readWithAliases(
             path.toString(), TextFiles.read(path), "a compose file needs 'services'");
     String model;
     try {
       model =
           InstalledCompose.resolve(
-              Stream.concat(Stream.of(path), override(path).stream()).toList(), chosen);
+              Stream.concat(Stream.of(path), overrideFile(path).stream()).toList(), overrides);
     } catch (IOException e) {
-      return unresolved(path, written, chosen, e);
+      return readWithoutCompose(path, sourceTree, overrides, e);
     }
     YamlNode resolved =
         new ComposeVariables(path.toString(), Map.of())
             .resolve(YamlParser.readWithAliases(path.toString(), model, ""));
-    return parse(path, inOrderOf(written, resolved), variables(path, chosen), List.of());
+    return parse(path, inOrderOf(sourceTree, resolved), variables(path, overrides), List.of());
   }
 
   /** Reads a file without Compose. */
-  static ComposeFile unresolved(
-      Path path, YamlNode written, Map<String, String> chosen, IOException failure)
+  static ComposeFile readWithoutCompose(
+      Path path, YamlNode sourceTree, Map<String, String> overrides, IOException failure)
       throws IOException {
     String why = String.valueOf(failure.getMessage());
-    Map<String, String> variables = variables(path, chosen);
-    YamlFields root = fields(path, written);
+    Map<String, String> variables = variables(path, overrides);
+    YamlFields root = fields(path, sourceTree);
     variables.putIfAbsent("COMPOSE_PROJECT_NAME", project(path, root));
     YamlFields resolved =
-        fields(path, new ComposeVariables(path.toString(), variables).resolve(written));
-    for (YamlFields all : resolved.parts(SERVICES)) {
-      for (String name : all.keys()) {
-        for (YamlFields service : all.parts(name)) {
+        fields(path, new ComposeVariables(path.toString(), variables).resolve(sourceTree));
+    for (YamlFields servicesSection : resolved.sections(SERVICES)) {
+      for (String name : servicesSection.keys()) {
+        for (YamlFields service : servicesSection.sections(name)) {
           if (service.has("extends")) {
             throw service.error("extends", "needs Docker Compose, but " + why);
           }
@@ -90,7 +92,7 @@ public record ComposeFile(
     }
     List<String> needCompose =
         new ArrayList<>(
-            override(path).map(file -> String.valueOf(file.getFileName())).stream().toList());
+            overrideFile(path).map(file -> String.valueOf(file.getFileName())).stream().toList());
     root.node("include").ifPresent(any -> needCompose.add("include"));
     String text = TextFiles.read(path);
     Stream.of("!reset", "!override").filter(text::contains).forEach(needCompose::add);
@@ -104,18 +106,22 @@ public record ComposeFile(
   private static ComposeFile parse(
       Path path, YamlNode tree, Map<String, String> variables, List<String> ignored) {
     YamlFields root = fields(path, tree);
-    if (root.parts(SERVICES).isEmpty()) {
+    if (root.sections(SERVICES).isEmpty()) {
       throw root.error(
           "has no 'services'"
               + ignored.stream().map(what -> " without " + what).collect(Collectors.joining()));
     }
-    YamlFields all = root.firstPart(SERVICES);
+    YamlFields servicesSection = root.firstSection(SERVICES);
     Map<String, ComposeService> services = new LinkedHashMap<>();
     Set<Set<String>> networks = new HashSet<>();
-    for (String name : all.keys()) {
+    for (String name : servicesSection.keys()) {
       ComposeServiceParser parser =
           new ComposeServiceParser(
-              name, all.line(name), all.firstPart(name), folder(path), variables);
+              name,
+              servicesSection.line(name),
+              servicesSection.firstSection(name),
+              folder(path),
+              variables);
       services.put(name, parser.parse());
       networks.add(parser.networks());
     }
@@ -132,7 +138,7 @@ public record ComposeFile(
             .findFirst()
             .map(service::with)
             .orElse(service));
-    boolean areApart =
+    boolean hasDisjointNetworks =
         networks.stream()
             .anyMatch(one -> networks.stream().anyMatch(other -> Collections.disjoint(one, other)));
     return new ComposeFile(
@@ -140,16 +146,17 @@ public record ComposeFile(
         project(path, root),
         services,
         List.of(variables.getOrDefault("COMPOSE_PROFILES", "").split(",", -1)),
-        Stream.concat(ignored.stream(), Stream.of("separate networks").filter(any -> areApart))
+        Stream.concat(
+                ignored.stream(), Stream.of("separate networks").filter(any -> hasDisjointNetworks))
             .toList());
   }
 
   /** Gives the services of Compose's model the order and the lines that they have in the file. */
-  private static YamlNode inOrderOf(YamlNode written, YamlNode resolved) {
+  private static YamlNode inOrderOf(YamlNode sourceTree, YamlNode resolved) {
     Map<String, YamlNode.Entry> model = new LinkedHashMap<>(keys(resolved));
     Map<String, YamlNode.Entry> unordered = keysBelow(resolved, SERVICES);
     Map<String, YamlNode.Entry> services = new LinkedHashMap<>();
-    keysBelow(written, SERVICES)
+    keysBelow(sourceTree, SERVICES)
         .forEach((name, entry) ->
             Optional.ofNullable(unordered.get(name))
                 .ifPresent(
@@ -183,47 +190,48 @@ public record ComposeFile(
   }
 
   private static String project(Path path, YamlFields root) {
-    return root.text("name")
+    return root.string("name")
         .orElse(String.valueOf(folder(path).normalize().getFileName()))
         .toLowerCase(Locale.ROOT)
         .replaceAll("[^a-z0-9_-]", "");
   }
 
-  /** The file that Compose adds by itself to one with a usual name. */
-  private static Optional<Path> override(Path path) {
-    return NAMES.contains(String.valueOf(path.getFileName()))
-        ? NAMES.stream()
+  /** The override file that Compose automatically adds to a file with a standard name. */
+  private static Optional<Path> overrideFile(Path path) {
+    return STANDARD_FILE_NAMES.contains(String.valueOf(path.getFileName()))
+        ? STANDARD_FILE_NAMES.stream()
             .map(name -> folder(path).resolve(name.replace(".y", ".override.y")))
             .filter(Files::isRegularFile)
             .findFirst()
         : Optional.empty();
   }
 
-  private static Map<String, String> variables(Path path, Map<String, String> chosen)
+  private static Map<String, String> variables(Path path, Map<String, String> overrides)
       throws IOException {
-    Map<String, String> outer = new LinkedHashMap<>(System.getenv());
-    outer.putAll(chosen);
+    Map<String, String> environment = new LinkedHashMap<>(System.getenv());
+    environment.putAll(overrides);
     Map<String, String> variables = new LinkedHashMap<>();
     Path defaults = folder(path).resolve(".env");
     if (Files.isRegularFile(defaults)) {
-      EnvironmentFile.readInto(variables, defaults, outer);
+      EnvironmentFile.readInto(variables, defaults, environment);
     }
-    variables.putAll(outer);
+    variables.putAll(environment);
     return variables;
   }
 
   /**
    * The services that {@code docker compose up} starts.
    *
-   * @param chosen profiles besides those of the environment
+   * @param extraProfiles profiles in addition to those that the environment selects
    */
-  public List<ComposeService> started(List<String> chosen) {
+  public List<ComposeService> startedServices(List<String> extraProfiles) {
     return services.values().stream()
         .filter(it -> it.start().replicas() > 0)
         .filter(it ->
             it.start().profiles().isEmpty()
                 || it.start().profiles().stream()
-                    .anyMatch(profile -> chosen.contains(profile) || profiles.contains(profile)))
+                    .anyMatch(
+                        profile -> extraProfiles.contains(profile) || profiles.contains(profile)))
         .toList();
   }
 
@@ -251,21 +259,21 @@ public record ComposeFile(
    */
   public List<String> likelyNodes(List<String> chosenProfiles) {
     Collection<List<ComposeService>> groups =
-        started(chosenProfiles).stream()
+        startedServices(chosenProfiles).stream()
             .collect(
                 Collectors.groupingBy(
                     ComposeService::image, LinkedHashMap::new, Collectors.toList()))
             .values();
-    int most = groups.stream().mapToInt(ComposeFile::containers).max().orElse(0);
+    int largestSize = groups.stream().mapToInt(ComposeFile::containerCount).max().orElse(0);
     List<List<ComposeService>> largest =
-        groups.stream().filter(group -> containers(group) == most).toList();
+        groups.stream().filter(group -> containerCount(group) == largestSize).toList();
     return largest.size() == 1
         ? largest.getFirst().stream().map(ComposeService::name).toList()
         : List.of();
   }
 
-  public static int containers(List<ComposeService> some) {
-    return some.stream().mapToInt(it -> it.start().replicas()).sum();
+  public static int containerCount(List<ComposeService> group) {
+    return group.stream().mapToInt(it -> it.start().replicas()).sum();
   }
 
   /** The names of all services, for messages. */

@@ -10,7 +10,7 @@ import minos.docker.ImageBuild;
 /**
  * A service of a {@link ComposeFile}, with everything that a node needs.
  *
- * @param place of its name, for messages
+ * @param place where the service's name appears in the file, for messages
  * @param mounts its volumes and folders
  * @param ignored keys that Minos does not apply, although they may matter
  */
@@ -33,11 +33,13 @@ public record ComposeService(
   }
 
   /**
-   * @param name if the image is built, the name that the result gets
+   * The image of a service.
+   *
+   * @param name the image's name; for an image that is built, the name given to the result
    */
   public record Image(Optional<String> name, Optional<ImageBuild> build) {}
 
-  /** How the server is started, as far as the service replaces the defaults of its image. */
+  /** The start settings with which the service overrides the defaults of its image. */
   public record Program(
       Optional<List<String>> entrypoint,
       Optional<List<String>> command,
@@ -46,19 +48,22 @@ public record ComposeService(
       Optional<String> workingFolder) {}
 
   /**
-   * @param ports on which it listens in its container
-   * @param hostNames its own host name, and further ones under which others find it
+   * How a service is reached.
+   *
+   * @param ports the ports on which it listens in its container
+   * @param hostNames its own host name, followed by its aliases
    * @param address its fixed IPv4 address
    */
   public record Network(List<Integer> ports, List<String> hostNames, Optional<String> address) {}
 
   /**
-   * When and how often it is started.
+   * When and how often a service is started.
    *
-   * @param healthCheck command that succeeds in its container when it is ready
-   * @param dependencies what other services must have reached first, by their names
-   * @param restarts whether it is started again if it fails
-   * @param profiles of which one must be chosen; empty if it always starts
+   * @param healthCheck a command that succeeds in the container once the service is ready
+   * @param dependencies the condition that each other service must meet first, by service name
+   * @param restarts whether the service is restarted if it fails
+   * @param profiles the service starts only if one of these profiles is selected; empty if it
+   *     always starts
    */
   public record Start(
       List<String> healthCheck,
@@ -77,15 +82,15 @@ public record ComposeService(
   /**
    * A file or folder that is mounted into the container.
    *
-   * @param source file or folder of this machine; empty for a volume
-   * @param volume name of the volume; empty if it has none, or is no volume
-   * @param target path in the container
+   * @param source the path on this machine; empty for a volume
+   * @param volume the name of the volume; empty for an anonymous volume or a bind mount
+   * @param target the path in the container
    */
   public record Mount(String source, String volume, String target, boolean readOnly) {}
 
   /**
-   * One copy for each of its containers; each has a host name of its own, besides those of the
-   * service.
+   * Returns one copy of the service per container. Each copy has its own host name in addition to
+   * the service's names.
    */
   public List<ComposeService> instances(int count, String project) {
     return IntStream.rangeClosed(1, count)

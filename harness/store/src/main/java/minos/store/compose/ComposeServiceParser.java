@@ -20,14 +20,14 @@ import minos.yaml.YamlNode;
 /**
  * Parses one service of a compose file.
  *
- * @param line of its name
- * @param folder of the compose file
- * @param outer the variables of the environment and of {@code .env}
+ * @param line the line of the service's name
+ * @param folder the folder of the compose file
+ * @param hostVariables the variables from the environment and from {@code .env}
  */
 record ComposeServiceParser(
-    String name, int line, YamlFields service, Path folder, Map<String, String> outer) {
+    String name, int line, YamlFields service, Path folder, Map<String, String> hostVariables) {
   /** The keys that Minos applies, and those that change nothing for a server. */
-  private static final Set<String> UNDERSTOOD =
+  private static final Set<String> SUPPORTED_KEYS =
       Set.of(
           "annotations",
           "attach",
@@ -62,13 +62,13 @@ record ComposeServiceParser(
     return new ComposeService(
         name,
         new ComposeService.Place(service.file(), line),
-        new ComposeService.Image(service.text("image"), service.node("build").map(this::build)),
+        new ComposeService.Image(service.string("image"), service.node("build").map(this::build)),
         new ComposeService.Program(
-            words("entrypoint"),
-            words("command"),
+            commandWords("entrypoint"),
+            commandWords("command"),
             environment(),
-            service.text("user"),
-            service.text("working_dir")),
+            service.string("user"),
+            service.string("working_dir")),
         mounts(),
         new ComposeService.Network(ports(), hostNames(), address()),
         start(),
@@ -77,17 +77,17 @@ record ComposeServiceParser(
 
   private List<String> ignored() {
     List<String> ignored = new ArrayList<>(service.keys());
-    ignored.removeIf(key -> UNDERSTOOD.contains(key) || key.startsWith("x-"));
+    ignored.removeIf(key -> SUPPORTED_KEYS.contains(key) || key.startsWith("x-"));
     for (YamlFields deploy : mappings(service, "deploy")) {
       for (String key : deploy.keys()) {
         if (!key.equals("replicas")
-            && !(deploy.hasMapping(key) && deploy.part(key).keys().isEmpty())) {
+            && !(deploy.hasMapping(key) && deploy.section(key).keys().isEmpty())) {
           ignored.add("deploy." + key);
         }
       }
     }
     for (YamlFields mount : mappings(service, "volumes")) {
-      if (mount.text("type").equals(Optional.of("tmpfs"))) {
+      if (mount.string("type").equals(Optional.of("tmpfs"))) {
         ignored.add("tmpfs");
       }
     }
@@ -95,9 +95,9 @@ record ComposeServiceParser(
   }
 
   private ComposeService.Start start() {
-    Optional<String> replicas = service.text("scale");
+    Optional<String> replicas = service.string("scale");
     for (YamlFields deploy : mappings(service, "deploy")) {
-      replicas = replicas.isPresent() ? replicas : deploy.text("replicas");
+      replicas = replicas.isPresent() ? replicas : deploy.string("replicas");
     }
     if (!replicas.orElse("1").matches("\\d{1,2}")) {
       throw service.error(
@@ -130,7 +130,7 @@ record ComposeServiceParser(
     return dependencies;
   }
 
-  /** The names of the networks that it is in. */
+  /** The names of the networks that the service is in. */
   Set<String> networks() {
     return names("networks").isEmpty() ? Set.of("default") : Set.copyOf(names("networks"));
   }
@@ -149,7 +149,9 @@ record ComposeServiceParser(
 
   /** The names below a key that has a list of names, or a mapping with details. */
   private List<String> names(String key) {
-    return service.hasMapping(key) ? List.copyOf(service.part(key).keys()) : scalars(service, key);
+    return service.hasMapping(key)
+        ? List.copyOf(service.section(key).keys())
+        : scalars(service, key);
   }
 
   private List<String> detail(String key, String name, String detail) {
@@ -159,15 +161,21 @@ record ComposeServiceParser(
         .toList();
   }
 
-  /** Compose allows null and empty lists nearly everywhere. */
-  private static List<String> scalars(YamlFields part, String key) {
-    return part.elements(key).stream().map(YamlNode::text).filter(text -> !text.isEmpty()).toList();
+  /**
+   * Returns the non-empty scalars under a key; Compose allows null and empty lists nearly
+   * everywhere.
+   */
+  private static List<String> scalars(YamlFields section, String key) {
+    return section.elements(key).stream()
+        .map(YamlNode::text)
+        .filter(text -> !text.isEmpty())
+        .toList();
   }
 
-  private static List<YamlFields> mappings(YamlFields part, String key) {
-    return part.elements(key).stream()
+  private static List<YamlFields> mappings(YamlFields section, String key) {
+    return section.elements(key).stream()
         .filter(YamlNode.Mapping.class::isInstance)
-        .map(each -> part.part(key, each))
+        .map(each -> section.section(key, each))
         .toList();
   }
 
@@ -175,26 +183,29 @@ record ComposeServiceParser(
     if (node instanceof YamlNode.Scalar context) {
       return build(context.text(), ImageBuild.DOCKERFILE, Map.of(), Optional.empty());
     }
-    YamlFields build = service.firstPart("build");
+    YamlFields build = service.firstSection("build");
     return build(
-        build.text("context").orElse("."),
-        build.text("dockerfile").orElse(ImageBuild.DOCKERFILE),
+        build.string("context").orElse("."),
+        build.string("dockerfile").orElse(ImageBuild.DOCKERFILE),
         variables(build, "args"),
-        build.text("target"));
+        build.string("target"));
   }
 
   private ImageBuild build(
       String context, String dockerfile, Map<String, String> arguments, Optional<String> target) {
-    Path from = folder.resolve(context).normalize();
-    if (!Files.isRegularFile(from.resolve(dockerfile))) {
+    Path contextFolder = folder.resolve(context).normalize();
+    if (!Files.isRegularFile(contextFolder.resolve(dockerfile))) {
       throw new MalformedYamlException(
-          service.file(), line, "'build' needs the file " + from.resolve(dockerfile));
+          service.file(), line, "'build' needs the file " + contextFolder.resolve(dockerfile));
     }
-    return new ImageBuild(from, dockerfile, arguments, target);
+    return new ImageBuild(contextFolder, dockerfile, arguments, target);
   }
 
-  /** Returns the words of a key, whose value is a list, or a text that is split like a command. */
-  private Optional<List<String>> words(String key) {
+  /**
+   * Returns the words under a key, whose value is either a list or a string that is split like a
+   * command.
+   */
+  private Optional<List<String>> commandWords(String key) {
     Optional<YamlNode> node = service.node(key);
     if (node.isEmpty()) {
       return Optional.empty();
@@ -213,19 +224,19 @@ record ComposeServiceParser(
     Map<String, String> variables = new LinkedHashMap<>();
     for (YamlNode each : service.elements("env_file")) {
       boolean isDetailed = each instanceof YamlNode.Mapping;
-      YamlFields details = isDetailed ? service.part("env_file", each) : service;
+      YamlFields details = isDetailed ? service.section("env_file", each) : service;
       String file = isDetailed ? details.required("path", "store.env") : each.text();
       Path path = folder.resolve(file);
       if (isDetailed
-          && details.text("required").orElse("").equals("false")
+          && details.string("required").orElse("").equals("false")
           && !Files.exists(path)) {
         continue;
       }
       try {
-        if (isDetailed && details.text("format").orElse("").equals("raw")) {
+        if (isDetailed && details.string("format").orElse("").equals("raw")) {
           EnvironmentFile.readRawInto(variables, path);
         } else {
-          EnvironmentFile.readInto(variables, path, outer);
+          EnvironmentFile.readInto(variables, path, hostVariables);
         }
       } catch (IOException e) {
         throw service.error("env_file", "names " + path + ", which cannot be read");
@@ -239,21 +250,21 @@ record ComposeServiceParser(
    * Parses variables from a mapping or from a list of {@code NAME=value}; a name without a value
    * gets the value that it has outside, if any.
    */
-  private Map<String, String> variables(YamlFields part, String key) {
+  private Map<String, String> variables(YamlFields section, String key) {
     Map<String, String> variables = new LinkedHashMap<>();
-    if (part.node(key).orElse(null) instanceof YamlNode.Mapping mapping) {
+    if (section.node(key).orElse(null) instanceof YamlNode.Mapping mapping) {
       mapping
           .keys()
           .forEach((name, entry) ->
               variables.put(
                   name,
                   entry.value() instanceof YamlNode.Scalar value && value.isNull()
-                      ? outer.get(name)
+                      ? hostVariables.get(name)
                       : entry.value().text()));
     }
-    for (String each : scalars(part, key)) {
+    for (String each : scalars(section, key)) {
       String[] words = each.split("=", 2);
-      variables.put(words[0], words.length == 2 ? words[1] : outer.get(words[0]));
+      variables.put(words[0], words.length == 2 ? words[1] : hostVariables.get(words[0]));
     }
     variables.values().removeIf(Objects::isNull);
     return variables;
@@ -263,10 +274,10 @@ record ComposeServiceParser(
     List<ComposeService.Mount> mounts = new ArrayList<>();
     for (YamlNode each : service.elements("volumes")) {
       if (each instanceof YamlNode.Mapping) {
-        YamlFields mount = service.part("volumes", each);
-        String type = mount.text("type").orElse("volume");
+        YamlFields mount = service.section("volumes", each);
+        String type = mount.string("type").orElse("volume");
         String source = type.equals("bind") ? path(mount.required("source", "./config")) : "";
-        String volume = type.equals("volume") ? mount.text("source").orElse("") : "";
+        String volume = type.equals("volume") ? mount.string("source").orElse("") : "";
         if (!type.equals("tmpfs")) {
           mounts.add(
               new ComposeService.Mount(
@@ -299,23 +310,24 @@ record ComposeServiceParser(
       for (YamlNode each : service.elements(key)) {
         String text =
             each instanceof YamlNode.Mapping
-                ? service.part(key, each).required("target", "6379")
+                ? service.section(key, each).required("target", "6379")
                 : each.text();
-        String inside = text.substring(text.lastIndexOf(':') + 1).replaceFirst("[-/].*$", "");
-        if (!inside.matches("\\d{1,5}")) {
+        String containerPort =
+            text.substring(text.lastIndexOf(':') + 1).replaceFirst("[-/].*$", "");
+        if (!containerPort.matches("\\d{1,5}")) {
           throw service.error(key, "has '" + text + "', which names no port");
         }
-        ports.add(Integer.valueOf(inside));
+        ports.add(Integer.valueOf(containerPort));
       }
     }
     return List.copyOf(ports);
   }
 
   private List<String> healthCheck() {
-    if (service.parts("healthcheck").isEmpty()) {
+    if (service.sections("healthcheck").isEmpty()) {
       return List.of();
     }
-    YamlFields check = service.firstPart("healthcheck");
+    YamlFields check = service.firstSection("healthcheck");
     List<String> words = scalars(check, "test");
     if (words.isEmpty() || check.flag("disable")) {
       return List.of();
@@ -331,9 +343,9 @@ record ComposeServiceParser(
   /** Returns the host names of the service; the one that its container itself uses comes first. */
   private List<String> hostNames() {
     Set<String> names = new LinkedHashSet<>();
-    service.text("hostname").ifPresent(names::add);
+    service.string("hostname").ifPresent(names::add);
     names.add(name);
-    service.text("container_name").ifPresent(names::add);
+    service.string("container_name").ifPresent(names::add);
     for (String network : names("networks")) {
       names.addAll(detail("networks", network, "aliases"));
     }

@@ -12,10 +12,13 @@ import minos.yaml.YamlNode;
  * Replaces variables such as {@code ${PORT:-6379}} by their values, and merges the mappings that
  * {@code <<} refers to, as Compose does.
  *
- * @param file named in errors
+ * @param file the file name for error messages
  */
 record ComposeVariables(String file, Map<String, String> values) {
-  /** A whole variable, or its beginning up to the operator; what follows that may be nested. */
+  /**
+   * Matches a whole variable, or only up to its operator, since the operand may contain nested
+   * variables.
+   */
   private static final Pattern VARIABLE =
       Pattern.compile("\\$(?:(\\$)|([A-Za-z_]\\w*)|\\{(\\w+)(?:\\}|(:?[-?+])))");
 
@@ -24,7 +27,7 @@ record ComposeVariables(String file, Map<String, String> values) {
   YamlNode resolve(YamlNode node) {
     return switch (node) {
       case YamlNode.Scalar(int line, String text, boolean isNull) ->
-          new YamlNode.Scalar(line, fill(text, line), isNull);
+          new YamlNode.Scalar(line, interpolate(text, line), isNull);
       case YamlNode.Sequence(int line, List<YamlNode> elements) ->
           new YamlNode.Sequence(line, elements.stream().map(this::resolve).toList());
       case YamlNode.Mapping mapping -> new YamlNode.Mapping(mapping.line(), keys(mapping));
@@ -53,35 +56,39 @@ record ComposeVariables(String file, Map<String, String> values) {
   }
 
   /**
-   * @param line of the text, for errors
+   * Replaces the variables in a string.
+   *
+   * @param line the line of the string, for error messages
    */
-  String fill(String text, int line) {
+  String interpolate(String text, int line) {
     Matcher variable = VARIABLE.matcher(text);
     StringBuilder filled = new StringBuilder();
-    int done = 0;
-    while (variable.find(done)) {
+    int position = 0;
+    while (variable.find(position)) {
       boolean hasOperator = variable.group(4) != null;
       int end = hasOperator ? closingBrace(text, variable.end()) : variable.end();
       if (end < 0) {
         break;
       }
-      filled.append(text, done, variable.start());
+      filled.append(text, position, variable.start());
       filled.append(value(variable, text.substring(variable.end(), end), line));
-      done = hasOperator ? end + 1 : end;
+      position = hasOperator ? end + 1 : end;
     }
-    return filled.append(text, done, text.length()).toString();
+    return filled.append(text, position, text.length()).toString();
   }
 
-  /** The index of the brace that closes one that is open at {@code from}; -1 if there is none. */
+  /**
+   * The index of the brace that closes the brace still open at {@code from}; -1 if there is none.
+   */
   private static int closingBrace(String text, int from) {
-    int open = 1;
+    int depth = 1;
     for (int at = from; at < text.length(); at++) {
       if (text.charAt(at) == '{') {
-        open++;
+        depth++;
       } else if (text.charAt(at) == '}') {
-        open--;
+        depth--;
       }
-      if (open == 0) {
+      if (depth == 0) {
         return at;
       }
     }
@@ -98,15 +105,15 @@ record ComposeVariables(String file, Map<String, String> values) {
     if (operator == null) {
       return value;
     }
-    String other = fill(operand, line);
+    String operandValue = interpolate(operand, line);
     boolean isSet = operator.startsWith(":") ? !value.isEmpty() : values.containsKey(name);
     return switch (operator.charAt(operator.length() - 1)) {
-      case '-' -> isSet ? value : other;
-      case '+' -> isSet ? other : "";
+      case '-' -> isSet ? value : operandValue;
+      case '+' -> isSet ? operandValue : "";
       default -> {
         if (!isSet) {
           throw new MalformedYamlException(
-              file, line, "needs the environment variable " + name + ": " + other);
+              file, line, "needs the environment variable " + name + ": " + operandValue);
         }
         yield value;
       }

@@ -23,17 +23,17 @@ final class EnvironmentFile {
   private EnvironmentFile() {}
 
   /**
-   * Adds the variables of a file. Their values may refer to those that are there already.
+   * Adds the variables of a file. Their values may refer to variables that are already in the map.
    *
-   * @param outer further variables for such references, which take precedence
+   * @param hostVariables further variables that values may refer to; these take precedence
    */
-  static void readInto(Map<String, String> variables, Path file, Map<String, String> outer)
+  static void readInto(Map<String, String> variables, Path file, Map<String, String> hostVariables)
       throws IOException {
     String text = TextFiles.read(file).replace("\r\n", "\n");
     Matcher entry = ENTRY.matcher(text);
     while (entry.find()) {
       Map<String, String> known = new HashMap<>(variables);
-      known.putAll(outer);
+      known.putAll(hostVariables);
       String name = entry.group("name");
       int line = (int) text.substring(0, entry.end("name")).lines().count();
       String value =
@@ -60,7 +60,7 @@ final class EnvironmentFile {
     if (entry.group("single") != null) {
       return entry.group("single").replace("\\'", "'");
     }
-    return known.fill(
+    return known.interpolate(
         entry.group("double") != null
             ? ESCAPE
                 .matcher(entry.group("double"))

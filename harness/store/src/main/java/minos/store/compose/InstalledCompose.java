@@ -14,7 +14,7 @@ import minos.local.LocalProgram;
 /** Docker Compose on this machine, which resolves a file without an engine. */
 public final class InstalledCompose {
 
-  private static final Duration LIMIT = Duration.ofSeconds(20);
+  private static final Duration TIMEOUT = Duration.ofSeconds(20);
 
   private InstalledCompose() {}
 
@@ -25,25 +25,28 @@ public final class InstalledCompose {
     }
   }
 
-  /** Delays the search until a compose file is read. Version 1 cannot print JSON. */
-  private static final class Found {
+  /**
+   * Holder that delays the search for Compose until a compose file is read. Skips Compose version
+   * 1, which cannot print JSON.
+   */
+  private static final class ProgramHolder {
     static final Optional<LocalProgram> PROGRAM =
         Stream.of(LocalProgram.of("docker", "compose"), LocalProgram.of("docker-compose"))
             .filter(program -> {
-              CommandResult help = program.and("config", "--help").run(LIMIT);
+              CommandResult help = program.withArguments("config", "--help").run(TIMEOUT);
               return help.succeeded() && help.output().contains("--format");
             })
             .findFirst();
   }
 
   public static boolean exists() {
-    return Found.PROGRAM.isPresent();
+    return ProgramHolder.PROGRAM.isPresent();
   }
 
   /**
-   * The model of all services, also of those behind profiles, as JSON.
+   * Returns Compose's model of all services as JSON, including services that need a profile.
    *
-   * @param files later ones override earlier ones
+   * @param files later files override earlier files
    * @throws IOException with the reason if Compose is missing, or refuses the files
    */
   static String resolve(List<Path> files, Map<String, String> variables) throws IOException {
@@ -51,19 +54,22 @@ public final class InstalledCompose {
       throw new IOException("the file is in a jar");
     }
     LocalProgram compose =
-        Found.PROGRAM.orElseThrow(
+        ProgramHolder.PROGRAM.orElseThrow(
             () -> new IOException("Docker Compose 2 or later is not installed"));
     for (Path file : files) {
-      compose = compose.and("--file", file.toAbsolutePath().toString());
+      compose = compose.withArguments("--file", file.toAbsolutePath().toString());
     }
     CommandResult result =
-        compose.and("--profile", "*", "config", "--format", "json").with(variables).run(LIMIT);
-    // Its warnings come first.
-    int begin = ("\n" + result.output()).indexOf("\n{");
-    if (!result.succeeded() || begin < 0) {
+        compose
+            .withArguments("--profile", "*", "config", "--format", "json")
+            .withEnvironment(variables)
+            .run(TIMEOUT);
+    // Compose prints its warnings before the JSON.
+    int jsonStart = ("\n" + result.output()).indexOf("\n{");
+    if (!result.succeeded() || jsonStart < 0) {
       throw new FileRefused(
           result.output().strip().lines().reduce((first, last) -> last).orElse(result.failure()));
     }
-    return result.output().substring(begin);
+    return result.output().substring(jsonStart);
   }
 }

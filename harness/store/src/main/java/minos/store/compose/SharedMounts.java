@@ -15,20 +15,21 @@ import java.util.TreeMap;
 final class SharedMounts {
   private SharedMounts() {}
 
-  /** Those that several containers mount and at least one may write to, in words. */
+  /** Describes the mounts that several containers share and at least one of them may write to. */
   static List<String> among(List<ComposeService> services) {
-    Map<String, Integer> containers = new TreeMap<>();
-    Set<String> written = new HashSet<>();
+    Map<String, Integer> containerCounts = new TreeMap<>();
+    Set<String> writable = new HashSet<>();
     for (ComposeService service : services) {
       Set<String> mounted = new HashSet<>();
       for (ComposeService.Mount mount : service.mounts()) {
         name(mount).ifPresent(mounted::add);
-        name(mount).filter(any -> !mount.readOnly()).ifPresent(written::add);
+        name(mount).filter(any -> !mount.readOnly()).ifPresent(writable::add);
       }
-      mounted.forEach(name -> containers.merge(name, service.start().replicas(), Integer::sum));
+      mounted.forEach(
+          name -> containerCounts.merge(name, service.start().replicas(), Integer::sum));
     }
-    return containers.entrySet().stream()
-        .filter(entry -> entry.getValue() > 1 && written.contains(entry.getKey()))
+    return containerCounts.entrySet().stream()
+        .filter(entry -> entry.getValue() > 1 && writable.contains(entry.getKey()))
         .map(entry -> "sharing of " + entry.getKey())
         .toList();
   }

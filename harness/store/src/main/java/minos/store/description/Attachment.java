@@ -7,7 +7,9 @@ public sealed interface Attachment {
   int count();
 
   /**
-   * @param port the one for clients
+   * The address of a running server.
+   *
+   * @param port the port for clients
    */
   record Address(String host, int port) {}
 
@@ -19,10 +21,11 @@ public sealed interface Attachment {
   }
 
   /**
-   * Pods of Kubernetes.
+   * Kubernetes pods, chosen by a selector.
    *
-   * @param namespace empty for that of the context
-   * @param count how many the selector must match, so that a mistake in it hits no others
+   * @param namespace empty for the namespace of the current context
+   * @param count how many pods the selector must match, so that a wrong selector affects no other
+   *     pods
    */
   record SelectedPods(String namespace, String selector, int count) implements Attachment {}
 }

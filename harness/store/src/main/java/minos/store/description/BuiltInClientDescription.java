@@ -15,12 +15,13 @@ import minos.store.request.TextTemplate;
 import minos.time.Time;
 
 /**
- * The built-in clients of Minos that a store description selects.
+ * The built-in client that a store description selects.
  *
- * @param place file and line that name the protocol, for error messages
- * @param address of a server
- * @param user empty if the store asks for none
- * @param operations that the store supports; empty for all of the protocol
+ * @param place the file and line that name the protocol, for error messages
+ * @param address the template for a server's address
+ * @param user empty if the store needs no login
+ * @param operations the operations that the store supports; empty for all operations of the
+ *     protocol
  */
 public record BuiltInClientDescription(
     String place,
@@ -35,22 +36,26 @@ public record BuiltInClientDescription(
   }
 
   /**
-   * @throws ClusterFailed with what is missing on this machine, such as a JDBC driver
+   * Checks that the client can be used on this machine.
+   *
+   * @throws ClusterFailed naming what is missing, such as a JDBC driver
    */
   public void requireAvailable() throws ClusterFailed {
     Map<String, String> example = new HashMap<>();
     address.placeholders().forEach(name -> example.put(name, "1"));
-    example.replaceAll((name, one) ->
-        name.endsWith(Placeholders.ALL)
+    example.replaceAll((name, defaultValue) ->
+        name.endsWith(Placeholders.ALL_SUFFIX)
             ? "127.0.0.1:1"
-            : name.matches("address|ip") ? "127.0.0.1" : one);
-    Optional<String> obstacle = protocol.obstacle(address.fill(example));
+            : name.matches("address|ip") ? "127.0.0.1" : defaultValue);
+    Optional<String> obstacle = protocol.addressProblem(address.fill(example));
     if (obstacle.isPresent()) {
       throw new ClusterFailed(place + ": " + obstacle.get());
     }
   }
 
   /**
+   * Creates a driver for the given servers.
+   *
    * @param prefix see {@link DriverSettings}
    */
   public StoreDriver connect(
@@ -62,7 +67,8 @@ public record BuiltInClientDescription(
                 .map(server ->
                     new DriverSettings.Server(
                         server.node(),
-                        address.fill(cluster.ofClient(server.node(), List.of(address)).texts())))
+                        address.fill(
+                            cluster.ofClient(server.node(), List.of(address)).asStrings())))
                 .toList(),
             user,
             password,

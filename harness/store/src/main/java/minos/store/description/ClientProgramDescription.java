@@ -15,10 +15,11 @@ import minos.store.request.TextTemplate;
  * @param folder working directory
  */
 public record ClientProgramDescription(
-    String place, Path folder, List<TextTemplate> words, Set<String> operations) {
+    String place, Path folder, List<TextTemplate> commandWords, Set<String> operations) {
 
   /** The command that starts a client of one server. */
   public LocalProgram command(String node, ClusterPlaceholders cluster) {
-    return StoreCommandFactory.of(cluster.ofClient(node, words).words(words), folder, Map.of());
+    return StoreCommandFactory.of(
+        cluster.ofClient(node, commandWords).fillWords(commandWords), folder, Map.of());
   }
 }

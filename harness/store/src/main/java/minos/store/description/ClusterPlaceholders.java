@@ -12,34 +12,37 @@ import minos.store.request.TextTemplate;
 /**
  * The values of the placeholders in a running cluster.
  *
- * @param inside all servers, at the addresses at which they reach one another
- * @param fromHere the same, as this machine reaches them
+ * @param internal all servers, with the addresses at which they reach one another
+ * @param external all servers, with the addresses at which this machine reaches them
  */
 public record ClusterPlaceholders(
-    StoreDescription store, List<ServerLocation> inside, List<ServerLocation> fromHere) {
+    StoreDescription store, List<ServerLocation> internal, List<ServerLocation> external) {
 
-  /** For the command and the files of a server. */
+  /** Returns the values for a server's command and files. */
   public PlaceholderValues ofServer(String node) {
-    ServerLocation server = inside(node);
+    ServerLocation server = internal(node);
     PlaceholderValues values = ofCluster(node);
-    values.single().putAll(Placeholders.values(server));
+    values.scalars().putAll(Placeholders.values(server));
     server
         .ports()
         .keySet()
-        .forEach(port -> values.lists().put(port + Placeholders.ALL, links(group(node), port)));
+        .forEach(port ->
+            values
+                .lists()
+                .put(port + Placeholders.ALL_SUFFIX, linkAddresses(initialMembers(node), port)));
     return values;
   }
 
   /**
-   * For a request or a client program on this machine. Lists of members, and other roles, are as
-   * servers see them.
+   * Returns the values for a request or a client program on this machine. Member lists and other
+   * roles keep the addresses that the servers use.
    *
-   * @param texts see {@link Placeholders#ofClient}
+   * @param templates see {@link Placeholders#clientValues}
    */
-  public PlaceholderValues ofClient(String node, Collection<TextTemplate> texts) {
-    ServerLocation server = fromHere(node);
+  public PlaceholderValues ofClient(String node, Collection<TextTemplate> templates) {
+    ServerLocation server = external(node);
     PlaceholderValues values = ofCluster(node);
-    values.single().putAll(Placeholders.ofClient(server, texts));
+    values.scalars().putAll(Placeholders.clientValues(server, templates));
     List<String> nodes =
         store.roleOf(node).role().servesClients()
             ? store.nodeRoles().clientNodes()
@@ -48,41 +51,47 @@ public record ClusterPlaceholders(
       values
           .lists()
           .put(
-              port + Placeholders.ALL,
+              port + Placeholders.ALL_SUFFIX,
               nodes.stream()
-                  .map(this::fromHere)
+                  .map(this::external)
                   .filter(each -> each.ports().containsKey(port))
-                  .map(each -> each.reachedAt(List.of(port)) + ":" + each.ports().get(port))
+                  .map(each -> each.addressFor(List.of(port)) + ":" + each.ports().get(port))
                   .toList());
     }
     return values;
   }
 
-  /** Only the values that are not about the server itself. */
+  /** Returns only the values that describe the cluster, not the server itself. */
   public PlaceholderValues ofCluster(String node) {
     Map<String, String> single = new HashMap<>();
     Map<String, List<String>> lists = new HashMap<>();
-    List<String> group = group(node);
-    single.put(Placeholders.INDEX, String.valueOf(group.indexOf(node) + 1));
-    single.put(Placeholders.FIRST, member(group.getFirst()));
-    lists.put(Placeholders.MEMBERS, group.stream().map(this::member).toList());
+    List<String> initialMembers = initialMembers(node);
+    single.put(Placeholders.INDEX, String.valueOf(initialMembers.indexOf(node) + 1));
+    single.put(Placeholders.FIRST, memberName(initialMembers.getFirst()));
+    lists.put(Placeholders.MEMBERS, initialMembers.stream().map(this::memberName).toList());
     lists.put(
         Placeholders.OTHERS,
-        group.stream().filter(other -> !other.equals(node)).map(this::member).toList());
-    for (ServerLocation each : inside) {
+        initialMembers.stream()
+            .filter(other -> !other.equals(node))
+            .map(this::memberName)
+            .toList());
+    for (ServerLocation each : internal) {
       single.put(each.node() + ".address", each.address());
       each.ports().forEach((port, number) -> single.put(each.node() + "." + port, "" + number));
     }
     for (RoleDescription role : store.hasRoles() ? store.roles() : List.<RoleDescription>of()) {
       String prefix = role.name() + ".";
-      lists.put(prefix + Placeholders.MEMBERS, role.nodes().stream().map(this::member).toList());
+      lists.put(
+          prefix + Placeholders.MEMBERS, role.nodes().stream().map(this::memberName).toList());
       role.server()
           .ports()
           .forEach(port ->
-              lists.put(prefix + port.name() + Placeholders.ALL, links(role.nodes(), port.name())));
+              lists.put(
+                  prefix + port.name() + Placeholders.ALL_SUFFIX,
+                  linkAddresses(role.nodes(), port.name())));
       role.nodes().stream()
           .findFirst()
-          .map(this::inside)
+          .map(this::internal)
           .ifPresent(first -> {
             single.put(prefix + "address", first.address());
             single.put(prefix + Placeholders.IP, first.ip());
@@ -91,44 +100,44 @@ public record ClusterPlaceholders(
                 .forEach((port, number) -> single.put(prefix + port, String.valueOf(number)));
           });
     }
-    single.keySet().removeAll(inside(node).ports().keySet());
+    single.keySet().removeAll(internal(node).ports().keySet());
     return new PlaceholderValues(single, lists);
   }
 
   /** The name that other servers use for a server. */
-  public String member(String node) {
-    return store.roleOf(node).server().member(inside(node));
+  public String memberName(String node) {
+    return store.roleOf(node).server().member(internal(node));
   }
 
-  public ServerLocation inside(String node) {
-    return find(inside, node);
+  public ServerLocation internal(String node) {
+    return find(internal, node);
   }
 
-  public ServerLocation fromHere(String node) {
-    return find(fromHere, node);
+  public ServerLocation external(String node) {
+    return find(external, node);
   }
 
   /** The servers that clients talk to. */
-  public List<ServerLocation> ofClients() {
-    return store.nodeRoles().clientNodes().stream().map(this::fromHere).toList();
+  public List<ServerLocation> clientFacingServers() {
+    return store.nodeRoles().clientNodes().stream().map(this::external).toList();
   }
 
   /**
    * The members that a node knows at its start. Spares join in their order, so each knows the
    * earlier ones.
    */
-  private List<String> group(String node) {
+  private List<String> initialMembers(String node) {
     RoleDescription role = store.roleOf(node);
     return role.start()
         .joins()
-        .map(joined -> store.withSpares(store.role(joined)))
+        .map(joined -> store.nodesAndSpares(store.role(joined)))
         .map(all -> all.subList(0, all.indexOf(node) + 1))
         .orElse(role.nodes());
   }
 
-  private List<String> links(List<String> nodes, String port) {
+  private List<String> linkAddresses(List<String> nodes, String port) {
     return nodes.stream()
-        .map(this::inside)
+        .map(this::internal)
         .map(server -> server.address() + ":" + server.links().get(port))
         .toList();
   }

@@ -7,16 +7,17 @@ import minos.store.request.TextTemplate;
 /**
  * What a description says about the machines of its servers.
  *
- * @param copy files and folders beside the description; empty if the file names none
- * @param install script that runs once on each machine, as root
- * @param off command that cuts the power of a machine, or resets it
- * @param on command that switches it on again
+ * @param filesToCopy the files and folders to copy, relative to the description; empty if it names
+ *     none
+ * @param install a script that runs once on each machine, as root
+ * @param powerOff a command that cuts the power of a machine, or resets it
+ * @param powerOn a command that switches the machine on again
  */
 public record MachineSetup(
-    Optional<List<String>> copy,
+    Optional<List<String>> filesToCopy,
     String install,
-    Optional<TextTemplate> off,
-    Optional<TextTemplate> on) {
+    Optional<TextTemplate> powerOff,
+    Optional<TextTemplate> powerOn) {
   /** The placeholder for the name by which ssh knows a machine. */
   public static final String HOST = "host";
 }

@@ -30,11 +30,11 @@ public record MembershipRequests(
   public enum Change {
     ADD,
     REMOVE,
-    /** Adds it without a vote. */
+    /** Adds the server as a non-voting member. */
     ADD_LEARNER,
     /** Gives a learner its vote, if {@link #ADD} does not. */
     PROMOTE,
-    /** Makes it the leader. */
+    /** Makes the server the leader. */
     TRANSFER;
 
     /** Its key in a description. */

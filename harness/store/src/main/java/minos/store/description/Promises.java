@@ -38,7 +38,7 @@ public record Promises(
   private static final List<String> FAMILIES =
       Stream.of(Fault.Family.values()).map(Fault.Family::label).toList();
 
-  /** The checks for each promise of a queue that keeps no order. */
+  /** The checks for each delivery guarantee of an unordered queue. */
   private static final Map<String, String> QUEUE_CHECKS =
       Map.of(
           "at-least-once",
@@ -49,19 +49,29 @@ public record Promises(
           "at-least-once,queue:strict");
 
   /**
-   * @param isAttached whether the servers are not Minos's own, so that only the faults of the
-   *     description are allowed unless it names others
+   * Parses the key {@code promises}.
+   *
+   * @param isAttached whether Minos attaches to running servers; then only the description's custom
+   *     faults are allowed, unless it lists other families
    */
   public static Promises parse(YamlFields root, boolean isAttached) {
-    List<String> usual = isAttached ? List.of(Fault.Family.CUSTOM.label()) : FAMILIES;
+    List<String> defaultFamilies = isAttached ? List.of(Fault.Family.CUSTOM.label()) : FAMILIES;
     if (!root.has(KEY)) {
       return new Promises(
-          Isolation.STRICT_SERIALIZABLE, Optional.empty(), Optional.empty(), usual, false);
+          Isolation.STRICT_SERIALIZABLE,
+          Optional.empty(),
+          Optional.empty(),
+          defaultFamilies,
+          false);
     }
-    YamlFields part = root.firstPart(KEY);
-    part.requireKnownKeys(TXN, QUEUE, WorkloadSettings.READS, FAULTS, EMPTY_DISK);
+    YamlFields section = root.firstSection(KEY);
+    section.requireKnownKeys(TXN, QUEUE, WorkloadSettings.READS, FAULTS, EMPTY_DISK);
     return new Promises(
-        isolation(part), queue(part), staleReads(part), faults(part, usual), part.flag(EMPTY_DISK));
+        isolation(section),
+        queue(section),
+        staleReads(section),
+        faults(section, defaultFamilies),
+        section.flag(EMPTY_DISK));
   }
 
   /** See {@link minos.cluster.SystemUnderTest#promisedChecks}. */
@@ -69,30 +79,32 @@ public record Promises(
     return workload.equals(QUEUE) ? queue : Optional.empty();
   }
 
-  private static Optional<String> queue(YamlFields part) {
+  private static Optional<String> queue(YamlFields section) {
     Set<String> known = new TreeSet<>(QUEUE_CHECKS.keySet());
-    return part.matching(
+    return section
+        .matching(
             QUEUE,
             String.join("|", known) + "|" + FIFO,
             "use %s or %s".formatted(String.join(", ", known), FIFO))
         .map(QUEUE_CHECKS::get);
   }
 
-  private static Optional<String> staleReads(YamlFields part) {
+  private static Optional<String> staleReads(YamlFields section) {
     List<String> known = WorkloadSettings.READ_PROMISES;
-    return part.matching(
+    return section
+        .matching(
             WorkloadSettings.READS,
             String.join("|", known),
             "use one of " + String.join(", ", known))
         .filter(name -> !name.equals(known.getFirst()));
   }
 
-  private static Isolation isolation(YamlFields part) {
-    String name = part.text(TXN).orElse(Isolation.STRICT_SERIALIZABLE.name());
+  private static Isolation isolation(YamlFields section) {
+    String name = section.string(TXN).orElse(Isolation.STRICT_SERIALIZABLE.name());
     Optional<Isolation> level = Isolation.named(name);
     if (level.isEmpty()) {
       List<String> known = Isolation.all().stream().map(Isolation::name).toList();
-      throw part.error(
+      throw section.error(
           TXN,
           "is '%s', not an isolation level%s 'minos list consistency' shows all"
               .formatted(
@@ -104,9 +116,9 @@ public record Promises(
     return level.get();
   }
 
-  private static List<String> faults(YamlFields part, List<String> usual) {
+  private static List<String> faults(YamlFields section, List<String> defaultFamilies) {
     String advice = "use some of " + String.join(", ", FAMILIES);
-    List<String> families = part.allMatching(FAULTS, String.join("|", FAMILIES), advice);
-    return families.isEmpty() ? usual : families;
+    List<String> families = section.allMatching(FAULTS, String.join("|", FAMILIES), advice);
+    return families.isEmpty() ? defaultFamilies : families;
   }
 }

@@ -18,9 +18,9 @@ import minos.yaml.YamlFields;
 /**
  * Describes the servers of one role.
  *
- * @param keys of the role in the file, for messages
+ * @param keys the role's keys in the file, for messages
  * @param versions how to start the servers of each version
- * @param services of a compose file, one for each node; empty without such a file
+ * @param services the compose service of each node; empty without a compose file
  */
 public record RoleDescription(
     NodeRole role,
@@ -31,10 +31,12 @@ public record RoleDescription(
     Requests requests) {
 
   /**
+   * When and whether Minos starts the servers of a role.
+   *
    * @param after the roles that must be ready first
-   * @param joins the role of which these are spare nodes
-   * @param isJob whether its programs end when they have done their work
-   * @param attached empty if Minos starts them
+   * @param joins the role for which these nodes are spares
+   * @param isJob whether the programs exit when they have done their work
+   * @param attached where the servers are already running; empty if Minos starts them
    */
   public record Start(
       List<String> after, Optional<String> joins, boolean isJob, Optional<Attachment> attached) {}
@@ -44,8 +46,8 @@ public record RoleDescription(
    *
    * @param ready succeeds once a server is ready (default: its ports accept connections)
    * @param leads succeeds on the leader
-   * @param members change the members
-   * @param faults that the store defines itself, by name
+   * @param members the requests that change the membership
+   * @param faults the custom faults that the description defines, by name
    */
   public record Requests(
       Optional<RequestDescription> ready,
@@ -61,12 +63,12 @@ public record RoleDescription(
     return role.nodes();
   }
 
-  /** The file and the line of a key, or of the role if it has none. */
+  /** The file and line of a key, or of the role if the key is missing. */
   public String place(String key) {
     return keys.place(key);
   }
 
-  /** How to start a server, in the version that the first one has at the beginning of a run. */
+  /** How to start a server, in the initial version of the role's first server. */
   public ServerDescription server() {
     return versions.initial(1).server();
   }
@@ -76,7 +78,7 @@ public record RoleDescription(
     return Math.max(0, nodes().indexOf(node)) + 1;
   }
 
-  public StoreVersion initial(String node) {
+  public StoreVersion initialVersion(String node) {
     return versions.initial(index(node));
   }
 
@@ -108,7 +110,9 @@ public record RoleDescription(
     if (start.attached().isPresent()) {
       return place("attach");
     }
-    return hasCommand() ? place("command") : image(node, initial(node), "").orElseThrow().place();
+    return hasCommand()
+        ? place("command")
+        : image(node, initialVersion(node), "").orElseThrow().place();
   }
 
   boolean hasPeers() {
@@ -129,16 +133,17 @@ public record RoleDescription(
         requests);
   }
 
-  RoleDescription inImage(StoreImage image) {
-    return new RoleDescription(role, keys, start, versions.inImage(image), services, requests);
+  RoleDescription withImage(StoreImage image) {
+    return new RoleDescription(role, keys, start, versions.withImage(image), services, requests);
   }
 
   /**
-   * The numbers of its ports, by name.
+   * The port numbers of a node, by port name.
    *
-   * @param first that of the first port if the description gives none; further ones follow it
+   * @param firstPort the number for the first port if the description gives none; further ports
+   *     count up from it
    */
-  public Map<String, Integer> portNumbers(String node, int first) {
+  public Map<String, Integer> portNumbers(String node, int firstPort) {
     Map<String, Integer> numbers = new LinkedHashMap<>();
     server()
         .ports()
@@ -146,12 +151,12 @@ public record RoleDescription(
             numbers.put(
                 port.name(),
                 port.numberAt(Integer.parseInt(node.substring(1)), numbers)
-                    .orElse(first + numbers.size())));
+                    .orElse(firstPort + numbers.size())));
     return numbers;
   }
 
   /**
-   * Where one of its servers is, if others reach it directly.
+   * The location of a server of this role, if other servers reach it directly.
    *
    * @param number see {@link ServerLocation}
    */

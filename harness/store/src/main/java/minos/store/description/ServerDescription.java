@@ -25,9 +25,10 @@ import minos.store.request.TextTemplate;
  *
  * @param member how the command line names another server
  * @param startLimit how long a server may take to start
- * @param headStart how long the first server, and each with its own command, runs before the next
+ * @param headStart how long the first server, and each server with its own command, runs before the
+ *     next starts
  * @param restarts whether to restart a server that exits by itself
- * @param expectedExit matches the exits that are no failure
+ * @param expectedExit matches the exits that are not failures
  */
 public record ServerDescription(
     Program program,
@@ -40,18 +41,20 @@ public record ServerDescription(
     Optional<Pattern> expectedExit,
     MachineSetup machine) {
 
-  private static final String MARKER = ".minos-prepared";
+  private static final String PREPARED_MARKER_FILE = ".minos-prepared";
   private static final List<String> NOT_AS_ROOT =
       List.of("unshare", "--user", "--map-user=1000", "--map-group=1000");
 
   /**
-   * @param folder working directory of commands
-   * @param serverFolder working directory of a plain process, if it is another
-   * @param commands one for each server; further servers have the last
+   * The program that a server runs.
+   *
+   * @param folder the working directory of commands
+   * @param serverFolder the working directory of a plain server process, if it differs
+   * @param commands one for each server; further servers use the last command
    * @param arguments further words of the command; in a container they follow its entry point
-   * @param environment environment variables of a server, in addition to those of Minos
-   * @param prepare script that runs before a server starts with an empty data folder
-   * @param refusesRoot whether the program does not run as root
+   * @param environment the server's environment variables, in addition to those of Minos
+   * @param prepare a script that runs before a server starts with an empty data folder
+   * @param refusesRoot whether the program refuses to run as root
    */
   public record Program(
       Path folder,
@@ -61,7 +64,7 @@ public record ServerDescription(
       Map<String, TextTemplate> environment,
       Optional<TextTemplate> prepare,
       boolean refusesRoot) {
-    /** That of the first server. */
+    /** The command of the first server. */
     public List<TextTemplate> command() {
       return commands.getFirst();
     }
@@ -72,26 +75,26 @@ public record ServerDescription(
    * too.
    */
   public boolean hasLinks() {
-    return Stream.concat(member.stream(), texts())
+    return Stream.concat(member.stream(), templates())
         .flatMap(it -> it.placeholders().stream())
         .anyMatch(name -> name.matches("(?!n\\d+\\.).*\\.(?!members|address|ip$)\\w.*"));
   }
 
   /** Whether the command line or the files of a server name the other servers. */
   boolean hasPeers() {
-    return texts().anyMatch(this::namesPeers);
+    return templates().anyMatch(this::namesPeers);
   }
 
   boolean namesPeers(TextTemplate text) {
     return text.placeholders().stream()
-        .anyMatch(place ->
-            place.startsWith(Placeholders.MEMBERS)
-                || place.startsWith(Placeholders.OTHERS)
-                || place.contains(Placeholders.ALL)
-                || (place.equals(Placeholders.FIRST) && member.isPresent()));
+        .anyMatch(placeholder ->
+            placeholder.startsWith(Placeholders.MEMBERS)
+                || placeholder.startsWith(Placeholders.OTHERS)
+                || placeholder.contains(Placeholders.ALL_SUFFIX)
+                || (placeholder.equals(Placeholders.FIRST) && member.isPresent()));
   }
 
-  private Stream<TextTemplate> texts() {
+  private Stream<TextTemplate> templates() {
     return Stream.of(
             program.commands.stream().flatMap(List::stream),
             program.arguments.stream(),
@@ -112,53 +115,60 @@ public record ServerDescription(
     Path folder =
         program
             .serverFolder
-            .map(it -> program.folder.resolve(it.fill(values.texts())))
+            .map(it -> program.folder.resolve(it.fill(values.asStrings())))
             .orElse(program.folder);
-    words.addAll(prepared(words(values).stream().map(this::reachable).toList(), values, false));
-    return StoreCommandFactory.of(words, program.folder, environment(values)).in(folder);
+    words.addAll(
+        withPrepareScript(
+            commandWords(values).stream().map(this::absoluteIfFile).toList(), values, false));
+    return StoreCommandFactory.of(words, program.folder, environment(values)).inFolder(folder);
   }
 
-  /** In another working directory, {@code ./store} still means the file beside the description. */
-  private String reachable(String word) {
+  /**
+   * Makes a file name absolute, so that {@code ./store} still means the file beside the description
+   * in another working directory.
+   */
+  private String absoluteIfFile(String word) {
     File file = new File(program.folder.toAbsolutePath().toFile(), word);
     return program.serverFolder.isPresent() && file.isFile() ? file.getPath() : word;
   }
 
   /** The words of {@code command} and {@code arguments}. */
-  public List<String> words(PlaceholderValues values) {
-    int index = Integer.parseInt(values.single().getOrDefault(Placeholders.INDEX, "1"));
+  public List<String> commandWords(PlaceholderValues values) {
+    int index = Integer.parseInt(values.scalars().getOrDefault(Placeholders.INDEX, "1"));
     List<TextTemplate> command = program.commands.get(Math.min(index, program.commands.size()) - 1);
-    return Stream.concat(values.words(command).stream(), values.words(program.arguments).stream())
+    return Stream.concat(
+            values.fillWords(command).stream(), values.fillWords(program.arguments).stream())
         .toList();
   }
 
   public Map<String, String> environment(PlaceholderValues values) {
-    Map<String, String> texts = values.texts();
+    Map<String, String> texts = values.asStrings();
     Map<String, String> variables = new TreeMap<>();
     program.environment.forEach((name, text) -> variables.put(name, text.fill(texts)));
     return variables;
   }
 
   /**
-   * A command that runs {@code prepare} first, if there is that key.
+   * Wraps a command so that the {@code prepare} script, if any, runs first.
    *
-   * @param syncs whether the data folder has a file system of its own, which may lose power
+   * @param needsSync whether the data folder has a file system of its own, which may lose power
    */
-  public List<String> prepared(List<String> command, PlaceholderValues values, boolean syncs) {
+  public List<String> withPrepareScript(
+      List<String> command, PlaceholderValues values, boolean needsSync) {
     if (program.prepare.isEmpty()) {
       return command;
     }
-    Map<String, String> texts = values.texts();
-    // Gets the marker file, the script that prepares, and the command.
+    Map<String, String> texts = values.asStrings();
+    // The arguments are the marker file, the prepare script, and the command.
     String script =
         "[ -e \"$0\" ] || { sh -ec \"$1\" >&2 || exit; : >\"$0\"; %s}; shift; exec \"$@\""
-            .formatted(syncs ? "sync -f \"$0\"; " : "");
+            .formatted(needsSync ? "sync -f \"$0\"; " : "");
     return Stream.concat(
             Stream.of(
                 "sh",
                 "-c",
                 script,
-                texts.get(Placeholders.DATA) + "/" + MARKER,
+                texts.get(Placeholders.DATA) + "/" + PREPARED_MARKER_FILE,
                 program.prepare.get().asScript().fill(texts)),
             command.stream())
         .toList();

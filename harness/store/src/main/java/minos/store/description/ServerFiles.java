@@ -15,10 +15,10 @@ import minos.store.request.TextTemplate;
 /**
  * Describes the files of a server.
  *
- * @param logs files with its messages, collected after each run
- * @param data folders in a container that disk faults strike; empty for all volumes
+ * @param logs the files with its log messages, collected after each run
+ * @param data the folders in a container that disk faults affect; empty for all volumes
  * @param stored patterns of the files that faults may damage
- * @param templates files that it gets before it starts
+ * @param templates the files that are created for the server before it starts
  */
 public record ServerFiles(
     List<TextTemplate> logs,
@@ -26,7 +26,10 @@ public record ServerFiles(
     Map<StoredFiles.Kind, List<TextTemplate>> stored,
     List<FileTemplate> templates) {
 
-  /** Tells whether a file, named relative to {@code {data}} or in full, is of a kind. */
+  /**
+   * Returns a predicate that tests whether a file, given by an absolute path or relative to {@code
+   * {data}}, is of a given kind.
+   */
   public BiPredicate<StoredFiles.Kind, String> layout(ServerLocation server) {
     Map<StoredFiles.Kind, List<PathMatcher>> patterns = new EnumMap<>(StoredFiles.Kind.class);
     stored.forEach((kind, texts) ->

@@ -7,9 +7,13 @@ import minos.store.request.RequestDescription;
  * A request that is sent once, when all servers are ready.
  *
  * @param place file and line, for messages
- * @param onEach whether each server of the role gets it, not only the first
- * @param request a command is one word, a script for the shell
- * @param within how long it is repeated until it succeeds; zero for one attempt
+ * @param onEachServer whether every server of the role gets the request, not only the first
+ * @param request if this is a command, it consists of a single shell script
+ * @param retryTimeout how long the request is retried until it succeeds; zero for one attempt
  */
 public record SetupStep(
-    String place, String role, boolean onEach, RequestDescription request, Duration within) {}
+    String place,
+    String role,
+    boolean onEachServer,
+    RequestDescription request,
+    Duration retryTimeout) {}

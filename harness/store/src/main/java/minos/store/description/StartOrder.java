@@ -36,6 +36,8 @@ public final class StartOrder {
   }
 
   /**
+   * Returns the stages in start order.
+   *
    * @throws IllegalArgumentException with file and line if nodes wait for one another
    */
   public static List<Stage> of(StoreDescription store) {
@@ -50,18 +52,20 @@ public final class StartOrder {
         .toList();
   }
 
-  private Stage stage(List<String> together) {
+  private Stage stage(List<String> stageNodes) {
     return new Stage(
-        together,
-        together.stream()
+        stageNodes,
+        stageNodes.stream()
             .flatMap(node -> dependencies(node, condition -> condition != Condition.STARTED))
             .distinct()
             .toList(),
-        together.stream().flatMap(this::after).distinct().toList());
+        stageNodes.stream().flatMap(this::predecessors).distinct().toList());
   }
 
   /**
-   * @param waiting the nodes that wait for this one
+   * Returns the stage of a node: one after its latest dependency.
+   *
+   * @param waiting the chain of nodes that wait for this node, to detect cycles
    */
   private int level(String node, List<String> waiting) {
     List<String> path = Stream.concat(waiting.stream(), Stream.of(node)).toList();
@@ -77,7 +81,7 @@ public final class StartOrder {
     }
     if (!levels.containsKey(node)) {
       int level =
-          Stream.concat(after(node), dependencies(node, any -> true))
+          Stream.concat(predecessors(node), dependencies(node, any -> true))
               .mapToInt(earlier -> level(earlier, path) + 1)
               .max()
               .orElse(0);
@@ -86,18 +90,18 @@ public final class StartOrder {
     return levels.getOrDefault(node, 0);
   }
 
-  private Stream<String> after(String node) {
+  private Stream<String> predecessors(String node) {
     return store.roleOf(node).start().after().stream()
         .flatMap(role -> store.role(role).nodes().stream())
         .filter(nodes::contains);
   }
 
-  private Stream<String> dependencies(String node, Predicate<Condition> wanted) {
+  private Stream<String> dependencies(String node, Predicate<Condition> conditionFilter) {
     Map<String, Condition> services =
         service(node).map(it -> it.start().dependencies()).orElse(Map.of());
     return nodes.stream()
-        .filter(
-            other -> service(other).map(it -> services.get(it.name())).filter(wanted).isPresent());
+        .filter(other ->
+            service(other).map(it -> services.get(it.name())).filter(conditionFilter).isPresent());
   }
 
   private Optional<ComposeService> service(String node) {

@@ -15,16 +15,16 @@ import minos.store.request.RequestTemplate;
 import minos.store.request.StoreOperations;
 
 /**
- * How operations reach a described store: in one of three ways.
+ * How operations reach a described store: by requests, a client program, or a built-in client.
  *
- * @param calls requests by operation; empty if there is a client
- * @param program client program for the operations, if there is one
- * @param driver client of Minos for the store's protocol, if the file names one
- * @param ownWorkloads those that the description defines
- * @param state asks a node for its own state, beside any kind of client
+ * @param requests the request for each operation; empty if there is a client
+ * @param program the client program, if there is one
+ * @param driver the built-in client for the store's protocol, if the file names one
+ * @param ownWorkloads the workloads that the description defines
+ * @param state the request that asks a node for its own state; works with any kind of client
  */
 public record StoreClients(
-    Map<String, RequestDescription> calls,
+    Map<String, RequestDescription> requests,
     Optional<ClientProgramDescription> program,
     Optional<BuiltInClientDescription> driver,
     ConnectionSettings connection,
@@ -36,8 +36,8 @@ public record StoreClients(
         .orElse(StateRequest.NONE);
   }
 
-  /** Whether it has this operation on a register. */
-  public boolean hasOnRegister(String f) {
+  /** Whether the store supports this operation on a register. */
+  public boolean supportsOnRegister(String f) {
     return supports(new Op(0, 0, 0, Op.Type.INVOKE, f, 0L, null, Map.of()));
   }
 
@@ -46,7 +46,7 @@ public record StoreClients(
     return driver
         .map(BuiltInClientDescription::operations)
         .or(() -> program.map(ClientProgramDescription::operations))
-        .orElse(calls.keySet());
+        .orElse(requests.keySet());
   }
 
   boolean supports(Op op) {
@@ -57,20 +57,25 @@ public record StoreClients(
   }
 
   /**
-   * @throws IllegalArgumentException if the description has none for this operation
+   * Returns the request for an operation.
+   *
+   * @throws IllegalArgumentException if the description defines none
    */
-  public RequestDescription call(Op op) {
+  public RequestDescription requestFor(Op op) {
     return (op.f().equals(Client.STATE)
             ? state
-            : Optional.ofNullable(calls.get(StoreOperations.name(op))))
+            : Optional.ofNullable(requests.get(StoreOperations.name(op))))
         .orElseThrow(() ->
             new IllegalArgumentException(
                 "the description has no request for '%s'; add it below 'operations'"
                     .formatted(op.f())));
   }
 
-  /** Why the store would not get the keys that Minos chooses for an operation; else empty. */
-  Optional<String> whyWithoutKey(Op op) {
+  /**
+   * Returns why the store would not receive the keys that Minos chooses for an operation; empty if
+   * it would.
+   */
+  Optional<String> whyKeyNotSent(Op op) {
     if (driver.isPresent() || op.f().equals(Client.STATE)) {
       return Optional
           .empty(); // All keys of a driver have the prefix of the run; a state is only read.
@@ -80,10 +85,11 @@ public record StoreClients(
     if (key != null && !(key instanceof Long || key instanceof String)) {
       return Optional.of("the key of '%s' is neither a whole number nor a text".formatted(name));
     }
-    boolean isInValue = KeysInValues.areIn(op);
-    RequestDescription call = calls.get(name);
+    boolean isInValue = KeysInValues.hasKeysInValue(op);
+    RequestDescription call = requests.get(name);
     if (call == null) {
-      // A program expects no key for such an operation, and would ignore the one that it gets.
+      // A client program expects no key for a keyless operation, and would ignore the key that
+      // Minos adds.
       return key != null || isInValue || KeysInValues.readsAllAccounts(op)
           ? Optional.empty()
           : Optional.of("the operation '%s' has no key".formatted(name));
@@ -95,8 +101,11 @@ public record StoreClients(
         : Optional.of("the request '%s' has no {%s}".formatted(name, needed));
   }
 
-  /** Whether they can pipeline; a client program can, since each operation has an id. */
-  public boolean pipelineRequests() {
+  /**
+   * Whether the clients can pipeline requests; a client program can, since each operation has an
+   * id.
+   */
+  public boolean canPipeline() {
     return program.isPresent()
         || driver.filter(it -> it.protocol().pipelinesRequests()).isPresent();
   }
@@ -104,7 +113,7 @@ public record StoreClients(
   /** Whether each client, or each operation, is a program of its own. */
   public boolean arePrograms() {
     return program.isPresent()
-        || calls.values().stream()
+        || requests.values().stream()
             .anyMatch(call -> call.request() instanceof RequestTemplate.Command);
   }
 }

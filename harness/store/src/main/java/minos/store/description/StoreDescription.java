@@ -18,12 +18,12 @@ import minos.untested.NotTested;
 /**
  * Describes a store: how to start its servers, and how to read and write.
  *
- * @param name name of the store in reports
- * @param roles in the order of the nodes; one without a name if all servers are alike
- * @param promises what the store is checked for
+ * @param name the name of the store in reports
+ * @param roles in the order of the nodes; a single unnamed role if all servers are alike
+ * @param promises the guarantees that the store is checked for
  * @param profile the keys that runs and checks read
  * @param takeover how long clients may wait for answers after the leader was lost
- * @param leftOut what a compose file has, but a run does not
+ * @param leftOut the parts of a compose file that a run does not use
  */
 public record StoreDescription(
     Source source,
@@ -35,26 +35,29 @@ public record StoreDescription(
     StoreProfile profile,
     Duration takeover,
     List<NotTested> leftOut,
-    ForSuites forSuites) {
+    SuiteSettings suiteSettings) {
 
-  /** Begins a comment with a question that {@code minos init} could not answer. */
-  public static final String OPEN = "OPEN: ";
+  /** The prefix of a comment with a question that {@code minos init} could not answer. */
+  public static final String OPEN_QUESTION_PREFIX = "OPEN: ";
 
   /**
    * The keys that only suites read.
    *
-   * @param varied the values of the variables that are marked with {@code vary}
+   * @param variedVariables the values of the variables that are marked with {@code vary}
    */
-  public record ForSuites(List<Quarantine> quarantine, Map<String, List<String>> varied) {
-    public static final ForSuites NONE = new ForSuites(List.of(), Map.of());
+  public record SuiteSettings(
+      List<Quarantine> quarantine, Map<String, List<String>> variedVariables) {
+    public static final SuiteSettings NONE = new SuiteSettings(List.of(), Map.of());
   }
 
   /**
-   * @param file path of the description, as the user gave it
+   * Where a description came from.
+   *
+   * @param file the path of the description, as the user gave it
    * @param text the whole file
-   * @param folder in which its commands run
-   * @param variables their values, which are filled in everywhere
-   * @param secrets passwords and tokens that the file has or refers to
+   * @param folder the working directory of its commands
+   * @param variables the values of its variables, which are substituted everywhere
+   * @param secrets the passwords and tokens that the file contains or refers to
    */
   public record Source(
       String file, String text, Path folder, Map<String, String> variables, Secrets secrets) {}
@@ -72,8 +75,8 @@ public record StoreDescription(
   }
 
   /**
-   * Where its first servers are running; empty if Minos starts them. The others are attached in the
-   * same way.
+   * Where the servers of the first role are running; empty if Minos starts them. The other roles
+   * are attached in the same way.
    */
   public Optional<Attachment> attached() {
     return roles.getFirst().start().attached();
@@ -85,11 +88,14 @@ public record StoreDescription(
         .flatMap(any ->
             op.f().equals("compact")
                 ? Optional.of("it compacts the whole store")
-                : clients.whyWithoutKey(op))
+                : clients.whyKeyNotSent(op))
         .map(why -> why + ", so it could touch the data of others in the attached store");
   }
 
-  /** A copy that knows its nodes; one with roles has known them from the beginning. */
+  /**
+   * A copy with the given nodes. A description with roles already has its nodes, and is returned
+   * unchanged.
+   */
   public StoreDescription withNodes(List<String> nodes) {
     return hasRoles() ? this : with(List.of(roles.getFirst().withNodes(nodes)));
   }
@@ -99,7 +105,7 @@ public record StoreDescription(
   }
 
   public RoleDescription roleOf(String node) {
-    return hasRoles() ? role(nodeRoles().of(node).name()) : roles.getFirst();
+    return hasRoles() ? role(nodeRoles().roleOf(node).name()) : roles.getFirst();
   }
 
   /** See {@link Roles#main}. */
@@ -108,12 +114,12 @@ public record StoreDescription(
   }
 
   /** The roles that faults hit. */
-  public List<RoleDescription> hitRoles() {
-    return roles.stream().filter(role -> !hasRoles() || role.role().isHit()).toList();
+  public List<RoleDescription> faultTargetRoles() {
+    return roles.stream().filter(role -> !hasRoles() || role.role().isFaultTarget()).toList();
   }
 
   /** The nodes of a role, and then its spares. */
-  public List<String> withSpares(RoleDescription role) {
+  public List<String> nodesAndSpares(RoleDescription role) {
     return Stream.concat(
             Stream.of(role),
             roles.stream().filter(other -> other.start().joins().equals(Optional.of(role.name()))))
@@ -128,21 +134,21 @@ public record StoreDescription(
         : mainRole().hasPeers()
             || setup.stream()
                 .anyMatch(step ->
-                    step.request().request().texts().stream()
+                    step.request().request().templates().stream()
                         .anyMatch(mainRole().server()::namesPeers));
   }
 
   /** A copy in which the roles that faults hit use another image. */
-  public StoreDescription inImage(String other) {
+  public StoreDescription withImage(String other) {
     StoreImage chosen = new StoreImage(other, Optional.empty(), "--image " + other);
     return with(
         roles.stream()
-            .map(role -> role.role().use() == NodeRole.Use.HELPER ? role : role.inImage(chosen))
+            .map(role -> role.role().use() == NodeRole.Use.HELPER ? role : role.withImage(chosen))
             .toList());
   }
 
   private StoreDescription with(List<RoleDescription> others) {
     return new StoreDescription(
-        source, name, others, clients, promises, setup, profile, takeover, leftOut, forSuites);
+        source, name, others, clients, promises, setup, profile, takeover, leftOut, suiteSettings);
   }
 }

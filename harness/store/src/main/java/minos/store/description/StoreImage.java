@@ -18,16 +18,16 @@ import minos.store.compose.ComposeService;
 /**
  * The container image of a described store.
  *
- * @param name of the image
+ * @param name the name of the image
  * @param build how to build it; empty if it is pulled
- * @param place file and line that name it, for errors
+ * @param place the file and line that name it, for errors
  */
 public record StoreImage(String name, Optional<ImageBuild> build, String place) {
   private static final MinosLog LOG = MinosLog.of(StoreImage.class);
 
   /**
-   * Creates an image that has to be built. Its name is that of the store and of its folder, since
-   * other projects may have a store with the same name.
+   * Creates an image that has to be built. Its name combines the store's name with a hash of the
+   * build folder, since other projects may have a store with the same name.
    */
   public static StoreImage built(String store, ImageBuild build, String place) {
     String name =
@@ -39,7 +39,7 @@ public record StoreImage(String name, Optional<ImageBuild> build, String place) 
     return new StoreImage(name, Optional.of(build), place);
   }
 
-  /** Services may build different images from one folder. */
+  /** A hash of the build options, since services may build different images from one folder. */
   private static int variant(ImageBuild build) {
     return build.equals(new ImageBuild(build.context()))
         ? 0

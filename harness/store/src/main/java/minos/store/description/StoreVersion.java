@@ -6,7 +6,7 @@ import java.util.Optional;
  * One version of a store.
  *
  * @param server how its servers are started
- * @param image of its servers in containers; empty if they run as processes only, or have that of
- *     their service
+ * @param image the container image of its servers; empty if they run only as processes, or use the
+ *     image of their compose service
  */
 public record StoreVersion(String name, ServerDescription server, Optional<StoreImage> image) {}

@@ -6,11 +6,13 @@ import java.util.Optional;
 /**
  * The versions of a store.
  *
- * @param all in the order of the upgrades; at least one, which has no name if it is the only one
- * @param atStart version of each server when the cluster starts; further servers have the last one
+ * @param all at least one version, in upgrade order; a sole version has no name
+ * @param initialVersions the version of each server when the cluster starts; further servers use
+ *     the last entry
  * @param canDowngrade whether a server can return to an earlier version with its data
  */
-public record StoreVersions(List<StoreVersion> all, List<String> atStart, boolean canDowngrade) {
+public record StoreVersions(
+    List<StoreVersion> all, List<String> initialVersions, boolean canDowngrade) {
 
   /** Whether there are several versions, so that servers can be upgraded. */
   public boolean areSeveral() {
@@ -18,12 +20,12 @@ public record StoreVersions(List<StoreVersion> all, List<String> atStart, boolea
   }
 
   /** A copy in which all versions use one image. */
-  StoreVersions inImage(StoreImage image) {
+  StoreVersions withImage(StoreImage image) {
     return new StoreVersions(
         all.stream()
             .map(version -> new StoreVersion(version.name(), version.server(), Optional.of(image)))
             .toList(),
-        atStart,
+        initialVersions,
         canDowngrade);
   }
 
@@ -36,9 +38,9 @@ public record StoreVersions(List<StoreVersion> all, List<String> atStart, boolea
   /**
    * The version that a server has at the beginning of a run.
    *
-   * @param number of the server, from 1
+   * @param number the number of the server, from 1
    */
   public StoreVersion initial(int number) {
-    return named(atStart.get(Math.min(number, atStart.size()) - 1));
+    return named(initialVersions.get(Math.min(number, initialVersions.size()) - 1));
   }
 }

@@ -19,15 +19,15 @@ import minos.store.request.ReaderPositions;
 import minos.store.request.StoreOperations;
 
 /**
- * Finds the workloads that a store can run: all on the class path whose operations it has, and its
- * own.
+ * Finds the workloads that a store can run: those on the class path whose operations the store
+ * supports, and those that its description defines.
  */
 public record StoreWorkloads(StoreDescription store) {
   /** The default workload of all systems. */
   public static final String REGISTER = "register";
 
-  /** Enough that an operation with a share of 5 % is among them. */
-  private static final int SAMPLE = 200;
+  /** Large enough that the sample includes an operation with a share of 5 %. */
+  private static final int SAMPLE_STEPS = 200;
 
   private static final int PROCESSES = 6;
   private static final Map<String, List<Op>> SAMPLES = new ConcurrentHashMap<>();
@@ -44,9 +44,12 @@ public record StoreWorkloads(StoreDescription store) {
     return Installed.BY_NAME.containsKey(workload);
   }
 
-  /** The names of all; the store's own come first. */
+  /**
+   * The names of all workloads that the store can run; the workloads from its description come
+   * first.
+   */
   public Stream<String> names() {
-    return candidates().filter(this::has);
+    return candidates().filter(this::canRun);
   }
 
   private Stream<String> candidates() {
@@ -56,12 +59,12 @@ public record StoreWorkloads(StoreDescription store) {
         .distinct();
   }
 
-  public boolean has(String workload) {
+  public boolean canRun(String workload) {
     return isSupported(workload) && whyUnconfined(workload).isEmpty();
   }
 
-  /** Why workloads are refused only because the store is attached; each reason once. */
-  public Stream<String> unconfined() {
+  /** The distinct reasons for which workloads are refused only because the store is attached. */
+  public Stream<String> unconfinedReasons() {
     return candidates()
         .filter(this::isSupported)
         .flatMap(workload -> whyUnconfined(workload).stream())
@@ -80,33 +83,33 @@ public record StoreWorkloads(StoreDescription store) {
   }
 
   private boolean isSupported(String workload) {
-    return own(workload).isPresent()
+    return userDefined(workload).isPresent()
         || (hasOperations(workload)
             && Objects.requireNonNull(Installed.BY_NAME.get(workload))
                 .appliesTo(store.isolation()));
   }
 
   /**
-   * The default workload: the store's own, else that which sends most of the operations on
-   * registers that the description names. {@code long-fork} finds less than the others with
-   * transactions.
+   * The default workload: the first that the description defines, or else the workload that uses
+   * most of the description's register operations. Never {@code long-fork}, which finds less than
+   * the other transaction workloads.
    */
-  public Optional<String> usual() {
-    Stream<String> onRegisters =
+  public Optional<String> defaultWorkload() {
+    Stream<String> registerWorkloads =
         store.clients().operations().contains("delete")
             ? Stream.of("key-value", "read-write-delete", REGISTER)
             : Stream.of(REGISTER);
     return Stream.of(
             store.clients().ownWorkloads().stream().map(Workload::name),
-            onRegisters.filter(this::has),
+            registerWorkloads.filter(this::canRun),
             names())
         .flatMap(names -> names)
         .filter(name -> !name.equals("long-fork"))
         .findFirst();
   }
 
-  /** Why it does not have a workload, as the end of a sentence. */
-  public String whyNot(String workload) {
+  /** Why the store cannot run a workload, as the end of a sentence. */
+  public String whyCannotRun(String workload) {
     String file = store.source().file();
     if (isSupported(workload)) {
       return whyUnconfined(workload).orElseThrow();
@@ -125,11 +128,10 @@ public record StoreWorkloads(StoreDescription store) {
   }
 
   /**
-   * One of each operation that a workload sends to the store, in the order in which they first
-   * come.
+   * One sample of each operation that a workload sends to the store, in order of first appearance.
    */
   public List<Op> operations(String workload) {
-    return own(workload)
+    return userDefined(workload)
         .map(StoreWorkloads::sample)
         .orElseGet(() ->
             isInstalled(workload)
@@ -137,12 +139,12 @@ public record StoreWorkloads(StoreDescription store) {
                     workload,
                     name ->
                         sample(Objects.requireNonNull(Installed.BY_NAME.get(name))).stream()
-                            .map(op -> ReaderPositions.sent(op, name))
+                            .map(op -> ReaderPositions.exampleRequest(op, name))
                             .toList())
                 : List.of());
   }
 
-  public Optional<Workload> own(String workload) {
+  public Optional<Workload> userDefined(String workload) {
     return store.clients().ownWorkloads().stream()
         .filter(it -> it.name().equals(workload))
         .findFirst();
@@ -154,7 +156,7 @@ public record StoreWorkloads(StoreDescription store) {
     for (Generator first : List.of(workload.generator(options), workload.finalGenerator(options))) {
       Generator generator = first;
       long nanos = 0;
-      for (int step = 0; step < SAMPLE; step++) {
+      for (int step = 0; step < SAMPLE_STEPS; step++) {
         switch (generator.next(new Generator.Context(nanos, step % PROCESSES))) {
           case Generator.Next.Invoke(Generator.Invocation invocation, Generator rest) -> {
             Stream.concat(Stream.of(invocation), rest.after(invocation).stream())

@@ -29,21 +29,23 @@ public final class BlockingClient implements Client {
   /** Platform threads: many database drivers would block all virtual threads before JDK 24. */
   private final ExecutorService threads;
 
-  /** The position of the server for operations that name none. */
-  private final int first;
+  /** The index of the server for operations that name no node. */
+  private final int defaultServer;
 
-  /** By the position of the server; used only on the event loop. */
+  /** The sessions by server index; used only on the event loop. */
   private final Map<Integer, ServerSession> sessions = new HashMap<>();
 
   /**
-   * @param process decides with which server it begins
+   * Creates a client without connecting.
+   *
+   * @param process determines the client's default server
    */
   public BlockingClient(
       List<DriverSettings.Server> servers, StoreConnection.Opener opener, int process, Time time) {
     this.servers = servers;
     this.nodes = servers.stream().map(DriverSettings.Server::node).toList();
     this.opener = opener;
-    this.first = process % servers.size();
+    this.defaultServer = process % servers.size();
     this.time = time;
     this.threads =
         Executors.newCachedThreadPool(
@@ -58,47 +60,48 @@ public final class BlockingClient implements Client {
 
   @Override
   public void invoke(Op invocation, Consumer<Completion> done) {
-    perform(Client.position(invocation, nodes, first), invocation, REDIRECTS_MAX, done);
+    perform(Client.position(invocation, nodes, defaultServer), invocation, REDIRECTS_MAX, done);
   }
 
   /**
-   * Performs an operation and follows redirects, which are no retries because the first server did
-   * nothing.
+   * Performs an operation and follows redirects. A redirect is not a retry, because the first
+   * server did nothing.
    */
-  private void perform(int server, Op op, int redirects, Consumer<Completion> done) {
-    ServerSession used =
+  private void perform(int server, Op op, int redirectsLeft, Consumer<Completion> done) {
+    ServerSession session =
         sessions.computeIfAbsent(server, any -> new ServerSession(servers.get(server), opener));
     offload(
-        used,
+        session,
         op,
         answer -> {
-          if (answer.shouldLeave() && sessions.remove(server, used)) {
-            threads.execute(used::release);
+          if (answer.shouldDisconnect() && sessions.remove(server, session)) {
+            threads.execute(session::release);
           }
           Optional<Integer> next = answer.redirect().flatMap(this::serverAt);
-          if (next.isPresent() && redirects > 0 && !threads.isShutdown()) {
-            perform(next.get(), op, redirects - 1, done);
+          if (next.isPresent() && redirectsLeft > 0 && !threads.isShutdown()) {
+            perform(next.get(), op, redirectsLeft - 1, done);
           } else {
             done.accept(answer.completion());
           }
         });
   }
 
-  private void offload(ServerSession used, Op op, Consumer<Answer> onLoop) {
-    used.retain();
+  private void offload(ServerSession session, Op op, Consumer<Answer> onLoop) {
+    session.retain();
     threads.execute(() -> {
       try {
-        Answer answer = used.perform(op);
+        Answer answer = session.perform(op);
         time.after(0, () -> onLoop.accept(answer));
       } catch (RuntimeException e) {
-        // On the event loop it ends the run; here it would be lost.
+        // Rethrow on the event loop, where the exception ends the run; on this thread it would be
+        // lost.
         time.after(
             0,
             () -> {
               throw e;
             });
       } finally {
-        used.release();
+        session.release();
       }
     });
   }
@@ -109,15 +112,15 @@ public final class BlockingClient implements Client {
    */
   private Optional<Integer> serverAt(String address) {
     String port = address.substring(address.lastIndexOf(':') + 1);
-    List<Integer> samePort = placesOf(server -> server.endsWith(":" + port));
+    List<Integer> samePort = indicesOf(server -> server.endsWith(":" + port));
     return samePort.size() == 1
         ? Optional.of(samePort.getFirst())
-        : placesOf(address::equals).stream().findFirst();
+        : indicesOf(address::equals).stream().findFirst();
   }
 
-  private List<Integer> placesOf(Predicate<String> address) {
+  private List<Integer> indicesOf(Predicate<String> address) {
     return IntStream.range(0, servers.size())
-        .filter(place -> address.test(servers.get(place).address()))
+        .filter(index -> address.test(servers.get(index).address()))
         .boxed()
         .toList();
   }

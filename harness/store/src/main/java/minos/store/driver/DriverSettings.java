@@ -9,9 +9,10 @@ import minos.store.http.ConnectionSettings;
  * The connection settings of a driver.
  *
  * @param servers in the order of the nodes
- * @param user empty if the store asks for none
- * @param isolation level at which transactions run
- * @param prefix of all keys and tables, if the store has other data, too; else empty
+ * @param user empty if the store needs no login
+ * @param isolation the level at which transactions run
+ * @param prefix the prefix of all keys and tables if the store also holds other data; otherwise
+ *     empty
  */
 public record DriverSettings(
     List<Server> servers,
@@ -25,8 +26,10 @@ public record DriverSettings(
   }
 
   /**
-   * @param node its name
-   * @param address as the protocol writes it, such as {@code 127.0.0.1:6379}
+   * A server that the driver connects to.
+   *
+   * @param node the node's name
+   * @param address in the notation of the protocol, such as {@code 127.0.0.1:6379}
    */
   public record Server(String node, String address) {}
 }

@@ -22,24 +22,26 @@ final class EtcdClient implements Client {
   private final EtcdGateway gateway;
   private final List<DriverSettings.Server> servers;
   private final List<String> nodes;
-  private final int first;
+  private final int defaultServer;
   private final Time time;
   private final EtcdClientWatch watch;
   private final EtcdRevisions revisions;
 
   /**
-   * @param first index of the server for operations that name none
+   * Creates a client that uses a shared gateway.
+   *
+   * @param defaultServer the index of the server for operations that name no node
    */
   EtcdClient(
       EtcdGateway gateway,
       EtcdRevisions revisions,
       List<DriverSettings.Server> servers,
-      int first,
+      int defaultServer,
       Time time) {
     this.gateway = gateway;
     this.servers = servers;
     this.nodes = servers.stream().map(DriverSettings.Server::node).toList();
-    this.first = first % servers.size();
+    this.defaultServer = defaultServer % servers.size();
     this.time = time;
     this.watch = new EtcdClientWatch(gateway);
     this.revisions = revisions;
@@ -47,17 +49,17 @@ final class EtcdClient implements Client {
 
   @Override
   public void invoke(Op invocation, Consumer<Completion> done) {
-    DriverSettings.Server server = servers.get(Client.position(invocation, nodes, first));
+    DriverSettings.Server server = servers.get(Client.position(invocation, nodes, defaultServer));
     if (StoreOperations.object(invocation).equals(EtcdRevisions.OBJECT)) {
       time.offload(
-          () -> revisions.result(invocation, server),
+          () -> revisions.perform(invocation, server),
           result -> done.accept(completion(invocation, server.node(), result)));
       return;
     }
     if (invocation.f().equals("watch")) {
       long after = OperationArguments.number(invocation, invocation.value());
       time.offload(
-          () -> watch.changes(server, after),
+          () -> watch.receiveChanges(server, after),
           changes -> done.accept(completion(invocation, server.node(), changes)));
       return;
     }
@@ -73,11 +75,11 @@ final class EtcdClient implements Client {
       case Attempt.Succeeded<EtcdGateway.Answer>(EtcdGateway.Answer answer) ->
           call.completion(answer, node);
       case Attempt.Failed<EtcdGateway.Answer>(ConnectException unsent) ->
-          call.unsent(String.valueOf(unsent.getMessage()), node);
+          call.unsentOutcome(String.valueOf(unsent.getMessage()), node);
       case Attempt.Failed<EtcdGateway.Answer>(UnreadableAnswerException large) ->
-          call.unreadable(String.valueOf(large.getMessage()), node);
+          call.unreadableOutcome(String.valueOf(large.getMessage()), node);
       case Attempt.Failed<EtcdGateway.Answer>(Exception other) ->
-          call.doubtful(other.toString(), node);
+          call.unclearOutcome(other.toString(), node);
     };
   }
 
@@ -95,7 +97,7 @@ final class EtcdClient implements Client {
     };
   }
 
-  /** All other connections are shared by the clients of the cluster. */
+  /** Closes only the watch; the clients of the cluster share all other connections. */
   @Override
   public void close() {
     watch.close();

@@ -7,12 +7,12 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The watch of one client of the workload {@code watch}. It stays open while the client stays at
- * its server, since most bugs of watches need one that has lived through a fault.
+ * The watch of one client in the workload {@code watch}. It stays open while the client uses the
+ * same server, since most watch bugs need a watch that has survived a fault.
  */
 final class EtcdClientWatch implements AutoCloseable {
   static final String PREFIX = "watched/";
-  private static final Duration MOMENT = Duration.ofMillis(20);
+  private static final Duration SHORT_WAIT = Duration.ofMillis(20);
 
   private final EtcdGateway gateway;
   private volatile Optional<EtcdWatch> current = Optional.empty();
@@ -24,22 +24,24 @@ final class EtcdClientWatch implements AutoCloseable {
   }
 
   /**
-   * The changes after a revision that have arrived, as pairs of revision and value; blocks. None
-   * means that the server has none.
+   * Returns the received changes after a revision, as pairs of revision and value; blocks. An empty
+   * result means that the server has no such changes.
    */
-  synchronized List<List<?>> changes(DriverSettings.Server server, long after)
+  synchronized List<List<?>> receiveChanges(DriverSettings.Server server, long afterRevision)
       throws IOException, InterruptedException {
     Optional<EtcdWatch> usable =
         current.filter(
-            it -> node.equals(server.node()) && it.position() == after && !it.hasEnded());
-    // A watch at a paused server is as silent as one without changes.
-    boolean expectsSome =
-        usable.filter(EtcdWatch::hasResponses).isPresent() || hasChanges(server, after);
-    EtcdWatch watch = usable.isPresent() ? usable.get() : open(server, after);
-    List<List<?>> changes = watch.take(expectsSome ? gateway.timeout() : MOMENT);
-    if (changes.isEmpty() && expectsSome) {
+            it -> node.equals(server.node()) && it.position() == afterRevision && !it.hasEnded());
+    // Ask the server, since a watch on a paused server is as silent as a watch without changes.
+    boolean expectsChanges =
+        usable.filter(EtcdWatch::hasResponses).isPresent() || hasChanges(server, afterRevision);
+    EtcdWatch watch = usable.isPresent() ? usable.get() : open(server, afterRevision);
+    List<List<?>> changes = watch.drain(expectsChanges ? gateway.timeout() : SHORT_WAIT);
+    if (changes.isEmpty() && expectsChanges) {
       throw new IOException(
-          "the server has changes after revision " + after + ", but its watch has sent none");
+          "the server has changes after revision "
+              + afterRevision
+              + ", but its watch has sent none");
     }
     return changes.stream()
         .filter(it -> it.size() > 1)
@@ -47,19 +49,20 @@ final class EtcdClientWatch implements AutoCloseable {
         .toList();
   }
 
-  private boolean hasChanges(DriverSettings.Server server, long after) throws IOException {
-    ObjectNode all = EtcdOperationTranslator.range(gateway.prefix() + PREFIX);
+  private boolean hasChanges(DriverSettings.Server server, long afterRevision) throws IOException {
+    ObjectNode rangeRequest = EtcdOperationTranslator.range(gateway.prefix() + PREFIX);
     return gateway
-        .call(server, "/v3/kv/range", all.put("serializable", true).put("keys_only", true))
+        .call(server, "/v3/kv/range", rangeRequest.put("serializable", true).put("keys_only", true))
         .path("kvs")
         .valueStream()
-        .anyMatch(key -> key.path("mod_revision").asLong() > after);
+        .anyMatch(key -> key.path("mod_revision").asLong() > afterRevision);
   }
 
-  private EtcdWatch open(DriverSettings.Server server, long after) throws IOException {
+  private EtcdWatch open(DriverSettings.Server server, long afterRevision) throws IOException {
     current.ifPresent(EtcdWatch::close);
     current = Optional.empty();
-    EtcdWatch watch = new EtcdWatch(gateway, server, gateway.prefix() + PREFIX, after, false, 0);
+    EtcdWatch watch =
+        new EtcdWatch(gateway, server, gateway.prefix() + PREFIX, afterRevision, false, 0);
     current = Optional.of(watch);
     node = server.node();
     if (closed) {

@@ -19,8 +19,8 @@ import minos.json.JsonTrees;
 import minos.store.http.HttpClientPool;
 
 /**
- * Sends requests to the JSON gateways of etcd, and logs in before if there is a user. Its methods
- * block; thread-safe.
+ * Sends requests to the JSON gateways of etcd, and logs in first if a user is configured. Its
+ * methods block; thread-safe.
  */
 final class EtcdGateway implements AutoCloseable {
 
@@ -29,14 +29,19 @@ final class EtcdGateway implements AutoCloseable {
   private final DriverSettings settings;
   private final HttpClientPool http;
 
-  /** By the node that gave it. Logins are shared, since each takes etcd a tenth of a second. */
+  /**
+   * The auth tokens, by the node that issued them. Clients share logins, since each login takes
+   * etcd a tenth of a second.
+   */
   private final Map<String, CompletableFuture<String>> tokens = new ConcurrentHashMap<>();
 
   /**
-   * @param body missing if it is no JSON
+   * A response of the gateway.
+   *
+   * @param body a missing node if the response is not JSON
    */
   record Answer(int status, JsonNode body) {
-    /** Version 3.6 gives the reason only as {@code message}. */
+    /** Formats the error. etcd 3.6 gives the reason only as {@code message}. */
     String error() {
       String why = body.path("error").asText(body.path("message").asText("no reason"));
       return "HTTP " + status + ": " + why;
@@ -65,7 +70,7 @@ final class EtcdGateway implements AutoCloseable {
     return settings.timeout();
   }
 
-  /** Sends a request whose response never ends, with the login of the latest one that succeeded. */
+  /** Sends a request whose response never ends, with the token of the latest successful request. */
   InputStream stream(DriverSettings.Server server, String path, String body) throws IOException {
     String token =
         Optional.ofNullable(tokens.get(server.node()))
@@ -74,7 +79,9 @@ final class EtcdGateway implements AutoCloseable {
     return http.stream(request(server, path, body, token), timeout());
   }
 
-  /** Returns the answer to a request that has succeeded, and throws the error of any other. */
+  /**
+   * Sends a request and returns the response body; throws the server's error if the request fails.
+   */
   JsonNode call(DriverSettings.Server server, String path, JsonNode request) throws IOException {
     Answer answer = send(server, path, request.toString());
     if (!answer.body().has("header")) {
@@ -84,19 +91,21 @@ final class EtcdGateway implements AutoCloseable {
   }
 
   /**
-   * @throws ConnectException if the request was not sent, as after a login that failed
+   * Sends a request, after logging in if necessary.
+   *
+   * @throws ConnectException if the request was not sent, for example after a failed login
    */
   Answer send(DriverSettings.Server server, String path, String body) throws IOException {
     if (settings.user().isEmpty()) {
       return post(server, path, body, "");
     }
-    CompletableFuture<String> fresh = new CompletableFuture<>();
-    CompletableFuture<String> known = tokens.putIfAbsent(server.node(), fresh);
-    CompletableFuture<String> token = Objects.requireNonNullElse(known, fresh);
+    CompletableFuture<String> newToken = new CompletableFuture<>();
+    CompletableFuture<String> cachedToken = tokens.putIfAbsent(server.node(), newToken);
+    CompletableFuture<String> token = Objects.requireNonNullElse(cachedToken, newToken);
     boolean isAccepted = false;
     try {
-      if (known == null) {
-        logIn(server, fresh);
+      if (cachedToken == null) {
+        logIn(server, newToken);
       }
       Answer answer = post(server, path, body, token.join());
       isAccepted = answer.status() == OK;
@@ -143,7 +152,7 @@ final class EtcdGateway implements AutoCloseable {
 
   private static HttpClientPool.Request request(
       DriverSettings.Server server, String path, String body, String token) {
-    // Some stores with this protocol need the type.
+    // Some etcd-compatible stores need the content type.
     Map<String, String> headers = new HashMap<>(Map.of("Content-Type", "application/json"));
     if (!token.isEmpty()) {
       headers.put("Authorization", token);

@@ -30,14 +30,16 @@ record EtcdOperationTranslator(
     String path,
     String body,
     boolean mayTakeEffect,
-    Function<JsonNode, @Nullable Object> read) {
-  private static final String RANGE = "/v3/kv/range";
+    Function<JsonNode, @Nullable Object> resultParser) {
+  private static final String RANGE_PATH = "/v3/kv/range";
   private static final int OK = 200;
 
-  /** What is read from the answer to a compare-and-set that has found another value. */
-  private static final Object DIFFERED = new Object();
+  /** The sentinel result of a compare-and-set that found another value. */
+  private static final Object CAS_MISMATCH = new Object();
 
   /**
+   * Translates an operation on a register or a set.
+   *
    * @throws IllegalArgumentException if etcd has no such operation, or an argument is wrong
    */
   static EtcdOperationTranslator of(Op op, String prefix) {
@@ -56,9 +58,9 @@ record EtcdOperationTranslator(
     return switch (op.f()) {
       case "read", "get" ->
           new EtcdOperationTranslator(
-              op, RANGE, keyed(key).toString(), false, body -> valueRead(op, body));
-      case "write", "put" -> put(op, key, OperationArguments.text(op));
-      case "delete" -> change(op, "/v3/kv/deleterange", keyed(key));
+              op, RANGE_PATH, requestWithKey(key).toString(), false, body -> valueRead(op, body));
+      case "write", "put" -> put(op, key, OperationArguments.stringValue(op));
+      case "delete" -> change(op, "/v3/kv/deleterange", requestWithKey(key));
       case "cas" -> compareAndSet(op, key);
       default ->
           throw new IllegalArgumentException(
@@ -68,11 +70,11 @@ record EtcdOperationTranslator(
 
   private static EtcdOperationTranslator ofSet(Op op, String prefix) {
     return switch (op.f()) {
-      case "add" -> put(op, prefix + OperationArguments.text(op), "in");
+      case "add" -> put(op, prefix + OperationArguments.stringValue(op), "in");
       case "read" -> {
         ObjectNode all = range(prefix).put("keys_only", true);
         yield new EtcdOperationTranslator(
-            op, RANGE, all.toString(), false, body -> elements(body, prefix));
+            op, RANGE_PATH, all.toString(), false, body -> elements(body, prefix));
       }
       default ->
           throw new IllegalArgumentException("etcd sets support add and read, not " + op.f());
@@ -80,7 +82,7 @@ record EtcdOperationTranslator(
   }
 
   private static EtcdOperationTranslator put(Op op, String key, String value) {
-    return change(op, "/v3/kv/put", keyed(key).put("value", Base64Text.encode(value)));
+    return change(op, "/v3/kv/put", requestWithKey(key).put("value", Base64Text.encode(value)));
   }
 
   private static EtcdOperationTranslator change(Op op, String path, ObjectNode body) {
@@ -95,48 +97,48 @@ record EtcdOperationTranslator(
     transaction
         .putArray("compare")
         .add(
-            keyed(key)
+            requestWithKey(key)
                 .put("target", "VALUE")
                 .put("result", "EQUAL")
                 .put("value", Base64Text.encode(expected)));
     transaction
         .putArray("success")
         .addObject()
-        .set("request_put", keyed(key).put("value", Base64Text.encode(next)));
+        .set("request_put", requestWithKey(key).put("value", Base64Text.encode(next)));
     return new EtcdOperationTranslator(
         op,
         "/v3/kv/txn",
         transaction.toString(),
         true,
-        body -> body.path("succeeded").asBoolean() ? op.value() : DIFFERED);
+        body -> body.path("succeeded").asBoolean() ? op.value() : CAS_MISMATCH);
   }
 
   /** The range of all keys with a prefix, which must not be empty. */
   static ObjectNode range(String prefix) {
     int last = prefix.length() - 1;
-    return keyed(prefix)
+    return requestWithKey(prefix)
         .put(
             "range_end",
             Base64Text.encode(prefix.substring(0, last) + (char) (prefix.charAt(last) + 1)));
   }
 
-  static ObjectNode keyed(String key) {
+  static ObjectNode requestWithKey(String key) {
     return JSON.createObjectNode().put("key", Base64Text.encode(key));
   }
 
   private static @Nullable Object valueRead(Op op, JsonNode body) {
-    JsonNode found = body.path("kvs").path(0);
-    if (found.isMissingNode()) {
+    JsonNode entry = body.path("kvs").path(0);
+    if (entry.isMissingNode()) {
       return null;
     }
-    String text = Base64Text.decode(found.path("value").asText());
+    String text = Base64Text.decode(entry.path("value").asText());
     return op.extra().containsKey(Client.BALLAST) ? text : Long.valueOf(text);
   }
 
   private static List<Long> elements(JsonNode body, String prefix) {
     return body.path("kvs")
         .valueStream()
-        .map(found -> Base64Text.decode(found.path("key").asText()).substring(prefix.length()))
+        .map(entry -> Base64Text.decode(entry.path("key").asText()).substring(prefix.length()))
         .map(Long::valueOf)
         .sorted()
         .toList();
@@ -148,18 +150,18 @@ record EtcdOperationTranslator(
   Completion completion(EtcdGateway.Answer answer, String node) {
     JsonNode body = answer.body();
     if (answer.status() != OK || body.has("error")) {
-      return doubtful(answer.error(), node);
+      return unclearOutcome(answer.error(), node);
     }
     if (!body.isObject()) {
-      return unreadable("HTTP 200, but no JSON object", node);
+      return unreadableOutcome("HTTP 200, but no JSON object", node);
     }
     try {
-      Object result = read.apply(body);
-      return DIFFERED.equals(result)
-          ? StoreOperations.ended(Op.Type.FAIL, op, "value differed", node)
+      Object result = resultParser.apply(body);
+      return CAS_MISMATCH.equals(result)
+          ? StoreOperations.errorCompletion(Op.Type.FAIL, op, "value differed", node)
           : new Completion(Op.Type.OK, result, Map.of("node", node));
     } catch (IllegalArgumentException | IndexOutOfBoundsException e) {
-      return unreadable("HTTP 200 with a key or value that no client wrote: " + body, node);
+      return unreadableOutcome("HTTP 200 with a key or value that no client wrote: " + body, node);
     }
   }
 
@@ -167,16 +169,17 @@ record EtcdOperationTranslator(
    * Returns the outcome of an operation without a clear answer: a read has failed, but a change may
    * have taken effect.
    */
-  Completion doubtful(String why, String node) {
-    return StoreOperations.ended(mayTakeEffect ? Op.Type.INFO : Op.Type.FAIL, op, why, node);
+  Completion unclearOutcome(String why, String node) {
+    return StoreOperations.errorCompletion(
+        mayTakeEffect ? Op.Type.INFO : Op.Type.FAIL, op, why, node);
   }
 
-  Completion unreadable(String why, String node) {
-    return UnreadableAnswerException.mark(doubtful(why, node));
+  Completion unreadableOutcome(String why, String node) {
+    return UnreadableAnswerException.mark(unclearOutcome(why, node));
   }
 
   /** Returns the outcome of an operation whose request was never sent. */
-  Completion unsent(String why, String node) {
-    return StoreOperations.ended(Op.Type.FAIL, op, why, node);
+  Completion unsentOutcome(String why, String node) {
+    return StoreOperations.errorCompletion(Op.Type.FAIL, op, why, node);
   }
 }

@@ -14,21 +14,25 @@ import org.jspecify.annotations.Nullable;
  * Translates the ranges and transactions of the model {@code etcd} into requests, and the answers
  * into results. Pure.
  *
- * @param prefix of all keys
+ * @param prefix the prefix of all keys
  */
 record EtcdRevisionRequests(String prefix) {
   /**
-   * @param range one key, or all from {@code "from"} to before {@code "to"}, at most {@code
-   *     "limit"}
+   * Builds a range request.
+   *
+   * @param range either one key, or at most {@code "limit"} keys from {@code "from"} (inclusive) to
+   *     {@code "to"} (exclusive)
    */
   ObjectNode range(JsonNode range) {
     if (range.has("key")) {
-      return keyed(range.get("key"));
+      return requestWithKey(range.get("key"));
     }
     ObjectNode request =
         EtcdOperationTranslator.range(prefix).put("limit", range.path("limit").asLong());
-    request.setAll(keyed(range.path("from")));
-    return range.has("to") ? request.set("range_end", keyed(range.get("to")).get("key")) : request;
+    request.setAll(requestWithKey(range.path("from")));
+    return range.has("to")
+        ? request.set("range_end", requestWithKey(range.get("to")).get("key"))
+        : request;
   }
 
   ObjectNode transaction(JsonNode transaction) {
@@ -38,7 +42,7 @@ record EtcdRevisionRequests(String prefix) {
       request
           .withArray("compare")
           .add(
-              keyed(condition.path(0))
+              requestWithKey(condition.path(0))
                   .put("target", isVersion ? "VERSION" : "MOD")
                   .put(isVersion ? "version" : "mod_revision", condition.path(2).asLong()));
     }
@@ -53,18 +57,18 @@ record EtcdRevisionRequests(String prefix) {
       case "put" ->
           request.set(
               "request_put",
-              keyed(step.path(1)).put("value", Base64Text.encode(step.path(2).asText())));
-      case "delete" -> request.set("request_delete_range", keyed(step.path(1)));
+              requestWithKey(step.path(1)).put("value", Base64Text.encode(step.path(2).asText())));
+      case "delete" -> request.set("request_delete_range", requestWithKey(step.path(1)));
       case "range" -> request.set("request_range", range(step.path(1)));
       default -> throw new IllegalArgumentException("unknown step of a txn: " + step);
     };
   }
 
-  private ObjectNode keyed(JsonNode key) {
-    return EtcdOperationTranslator.keyed(prefix + key.asText());
+  private ObjectNode requestWithKey(JsonNode key) {
+    return EtcdOperationTranslator.requestWithKey(prefix + key.asText());
   }
 
-  Map<String, Object> found(JsonNode answer) {
+  Map<String, Object> rangeResult(JsonNode answer) {
     List<?> found =
         answer
             .path("kvs")
@@ -79,11 +83,11 @@ record EtcdRevisionRequests(String prefix) {
     return new TreeMap<>(Map.of("count", answer.path("count").asLong(), "found", found));
   }
 
-  Map<String, Object> results(JsonNode answer) {
+  Map<String, Object> transactionResult(JsonNode answer) {
     List<@Nullable Object> results = new ArrayList<>();
     for (JsonNode step : answer.path("responses")) {
       if (step.has("response_range")) {
-        results.add(found(step.get("response_range")));
+        results.add(rangeResult(step.get("response_range")));
       } else {
         results.add(
             step.has("response_put")
@@ -101,8 +105,8 @@ record EtcdRevisionRequests(String prefix) {
   }
 
   /**
-   * A number, as clients write; anything else stays a text, so that the check finds that nobody
-   * wrote it.
+   * Parses a value as a number, which is what clients write. Anything else stays a string, so that
+   * the check finds that nobody wrote it.
    */
   static Object value(JsonNode entry) {
     String text = Base64Text.decode(entry.path("value").asText());

@@ -21,25 +21,26 @@ import org.jspecify.annotations.Nullable;
  * Carries out the workload {@code revisions} for all clients of a run. Its methods block;
  * thread-safe.
  *
- * <p>An operation names a revision by {@code "back"}: so many before the latest one that any client
- * has seen, or with a negative number a future one. The watches belong to a server and not to a
- * client, since clients leave a server that is cut off, and its watch must live through that.
+ * <p>An operation names a revision by {@code "back"}: the distance before the latest revision that
+ * any client has seen. A negative distance names a future revision. Watches belong to a server and
+ * not to a client, since clients leave a partitioned server, and its watch must survive the
+ * partition.
  */
 final class EtcdRevisions implements AutoCloseable {
   static final String OBJECT = "revisions";
-  private static final Duration MOMENT = Duration.ofMillis(2);
+  private static final Duration SHORT_WAIT = Duration.ofMillis(2);
 
   private final EtcdGateway gateway;
   private final EtcdRevisionRequests requests;
-  private final Map<String, Slot> slots = new ConcurrentHashMap<>();
-  private final AtomicLong latest = new AtomicLong(1);
-  private final AtomicLong lastChange = new AtomicLong();
+  private final Map<String, WatchSlot> slots = new ConcurrentHashMap<>();
+  private final AtomicLong latestRevision = new AtomicLong(1);
+  private final AtomicLong lastChangeRevision = new AtomicLong();
 
   /** The highest revision up to which a compaction was asked for, whatever its outcome. */
-  private final AtomicLong compacted = new AtomicLong(1);
+  private final AtomicLong compactedRevision = new AtomicLong(1);
 
-  /** The place of one watch at one server. */
-  private static final class Slot {
+  /** Holds one watch on one server. */
+  private static final class WatchSlot {
     private final Lock lock = new ReentrantLock();
     private volatile @Nullable EtcdWatch watch;
   }
@@ -50,9 +51,11 @@ final class EtcdRevisions implements AutoCloseable {
   }
 
   /**
+   * Performs an operation and returns its result.
+   *
    * @throws IOException if there is no result; a {@link ConnectException} if nothing was sent
    */
-  Object result(Op op, DriverSettings.Server server) throws IOException, InterruptedException {
+  Object perform(Op op, DriverSettings.Server server) throws IOException, InterruptedException {
     JsonNode argument = JsonTrees.tree(op.value());
     return switch (op.f()) {
       case "txn" -> transaction(server, argument);
@@ -66,50 +69,55 @@ final class EtcdRevisions implements AutoCloseable {
     };
   }
 
-  /** Never one before the last compaction: the first that is left is where stores make mistakes. */
+  /**
+   * Resolves {@code "back"} to a revision, but never to one before the last compaction: the oldest
+   * remaining revision is where stores make mistakes.
+   */
   private long revision(JsonNode argument) {
-    return Math.max(compacted.get(), latest.get() - argument.path("back").asLong());
+    return Math.max(compactedRevision.get(), latestRevision.get() - argument.path("back").asLong());
   }
 
   private Object transaction(DriverSettings.Server server, JsonNode transaction)
       throws IOException {
     JsonNode answer = send(server, "/v3/kv/txn", requests.transaction(transaction));
-    Map<String, Object> result = requests.results(answer);
+    Map<String, Object> result = requests.transactionResult(answer);
     result.put("revision", revisionOf(answer));
     if (answer
         .path("responses")
         .valueStream()
         .anyMatch(step ->
             step.has("response_put") || step.at("/response_delete_range/deleted").asLong() > 0)) {
-      lastChange.accumulateAndGet(revisionOf(answer), Math::max);
+      lastChangeRevision.accumulateAndGet(revisionOf(answer), Math::max);
     }
     return result;
   }
 
   private Object range(DriverSettings.Server server, JsonNode range) throws IOException {
-    long at = range.has("back") ? revision(range) : 0;
-    JsonNode answer = send(server, "/v3/kv/range", requests.range(range).put("revision", at));
-    Map<String, Object> result = requests.found(answer);
+    long atRevision = range.has("back") ? revision(range) : 0;
+    JsonNode answer =
+        send(server, "/v3/kv/range", requests.range(range).put("revision", atRevision));
+    Map<String, Object> result = requests.rangeResult(answer);
     result.put("revision", revisionOf(answer));
-    if (at > 0) {
-      result.put("at", at);
+    if (atRevision > 0) {
+      result.put("at", atRevision);
     }
     return result;
   }
 
   private Object compact(DriverSettings.Server server, long upTo) throws IOException {
-    compacted.accumulateAndGet(upTo, Math::max);
+    compactedRevision.accumulateAndGet(upTo, Math::max);
     send(server, "/v3/kv/compaction", JsonTrees.object().put("revision", upTo));
     return Map.of("at", upTo);
   }
 
   /**
-   * With {@code "back"} the watch begins anew; otherwise it goes on, on a new stream if the old one
-   * has ended.
+   * With {@code "back"} the watch restarts; otherwise it continues, on a new stream if the old
+   * stream has ended.
    */
   private Object watch(DriverSettings.Server server, JsonNode argument)
       throws IOException, InterruptedException {
-    Slot slot = slots.computeIfAbsent(server.node() + " " + argument.path("id"), any -> new Slot());
+    WatchSlot slot =
+        slots.computeIfAbsent(server.node() + " " + argument.path("id"), any -> new WatchSlot());
     if (!slot.lock.tryLock()) {
       throw new IOException("another client waits for this watch");
     }
@@ -118,8 +126,8 @@ final class EtcdRevisions implements AutoCloseable {
       if (watch == null || watch.hasEnded() || argument.has("back")) {
         long after =
             watch == null || argument.has("back")
-                ? start(argument) - 1
-                : Math.max(watch.position(), compacted.get() - 1);
+                ? startRevision(argument) - 1
+                : Math.max(watch.position(), compactedRevision.get() - 1);
         Optional.ofNullable(watch).ifPresent(EtcdWatch::close);
         watch =
             new EtcdWatch(
@@ -127,34 +135,38 @@ final class EtcdRevisions implements AutoCloseable {
         slot.watch = watch;
       }
       long after = watch.position();
-      List<List<?>> changes = watch.take(MOMENT);
+      List<List<?>> changes = watch.drain(SHORT_WAIT);
       if (changes.isEmpty()) {
-        // A paused server is as silent, so this must not count as its answer.
+        // A paused server is silent, too, so silence must not count as an answer.
         throw new IOException("nothing has arrived");
       }
-      return new TreeMap<>(Map.of("start", watch.start(), "after", after, "changes", changes));
+      return new TreeMap<>(
+          Map.of("start", watch.startRevision(), "after", after, "changes", changes));
     } finally {
       slot.lock.unlock();
     }
   }
 
-  /** A client that reconnects knows of no compaction; the store must then cancel its watches. */
-  private long start(JsonNode watch) {
+  /**
+   * Returns the revision at which a watch starts. A reconnecting client does not know about
+   * compactions, so the store may have to cancel its watches.
+   */
+  private long startRevision(JsonNode watch) {
     return watch.has("others")
-        ? Math.max(1, latest.get() - watch.path("back").asLong())
+        ? Math.max(1, latestRevision.get() - watch.path("back").asLong())
         : revision(watch);
   }
 
   private Object watchAll(DriverSettings.Server server) throws IOException, InterruptedException {
-    long after = compacted.get();
-    long wanted = lastChange.get();
+    long after = compactedRevision.get();
+    long targetRevision = lastChangeRevision.get();
     List<List<?>> changes = new ArrayList<>();
     try (EtcdWatch watch = new EtcdWatch(gateway, server, requests.prefix(), after, false, 0)) {
-      while (watch.position() < wanted) {
-        if (!changes.addAll(watch.take(gateway.timeout()))) {
+      while (watch.position() < targetRevision) {
+        if (!changes.addAll(watch.drain(gateway.timeout()))) {
           throw new IOException(
               "the watch stays at revision %d, but %d was acknowledged"
-                  .formatted(watch.position(), wanted));
+                  .formatted(watch.position(), targetRevision));
         }
       }
     }
@@ -164,7 +176,7 @@ final class EtcdRevisions implements AutoCloseable {
   private JsonNode send(DriverSettings.Server server, String path, JsonNode request)
       throws IOException {
     JsonNode answer = gateway.call(server, path, request);
-    latest.accumulateAndGet(revisionOf(answer), Math::max);
+    latestRevision.accumulateAndGet(revisionOf(answer), Math::max);
     return answer;
   }
 

@@ -18,58 +18,67 @@ import minos.json.JsonTrees;
 import org.apache.hc.core5.io.Closer;
 
 /**
- * An open watch of all keys with a prefix, at one server. Its responses wait until they are taken.
+ * An open watch of all keys with a prefix, on one server. Its responses are queued until they are
+ * consumed.
  */
 final class EtcdWatch implements AutoCloseable {
   private final String prefix;
   private final InputStream body;
   private final BlockingQueue<List<List<?>>> responses = new LinkedBlockingQueue<>();
   private final Thread reader;
-  private final long start;
+  private final long startRevision;
   private long position;
 
   /**
-   * @param after the revision of the last change that is not wanted
-   * @param progress whether to ask for notices of progress: one at once, and the regular ones
-   * @param others how many watches of an unused key begin on the same stream
+   * Opens the watch.
+   *
+   * @param after the watch reports only changes after this revision
+   * @param notifiesProgress whether to request progress notifications: one at once, and then the
+   *     periodic ones
+   * @param extraWatches how many extra watches of an unused key to open on the same stream
    */
   EtcdWatch(
       EtcdGateway gateway,
       DriverSettings.Server server,
       String prefix,
       long after,
-      boolean progress,
-      int others)
+      boolean notifiesProgress,
+      int extraWatches)
       throws IOException {
     ObjectNode create =
         EtcdOperationTranslator.range(prefix)
             .put("start_revision", after + 1)
-            .put("progress_notify", progress);
-    ObjectNode other =
+            .put("progress_notify", notifiesProgress);
+    ObjectNode extraWatch =
         EtcdOperationTranslator.range(prefix + "unused").put("start_revision", after + 1);
     this.prefix = prefix;
-    this.start = after;
+    this.startRevision = after;
     this.position = after;
     this.body =
         gateway.stream(
             server,
             "/v3/watch",
             JsonTrees.object().set("create_request", create)
-                + JsonTrees.object().set("create_request", other).toString().repeat(others)
-                + (progress ? "{\"progress_request\": {}}" : ""));
+                + JsonTrees.object()
+                    .set("create_request", extraWatch)
+                    .toString()
+                    .repeat(extraWatches)
+                + (notifiesProgress ? "{\"progress_request\": {}}" : ""));
     this.reader = Thread.startVirtualThread(this::read);
   }
 
-  long start() {
-    return start;
+  long startRevision() {
+    return startRevision;
   }
 
-  /** The revision of the last change that was taken, or else the start. */
+  /** The revision of the last consumed change, or else the start revision. */
   long position() {
     return position;
   }
 
-  /** Whether all was taken and nothing more will come, as after a compaction or a crash. */
+  /**
+   * Whether all responses were consumed and no more will come, as after a compaction or a crash.
+   */
   boolean hasEnded() {
     return !reader.isAlive() && responses.isEmpty();
   }
@@ -79,28 +88,32 @@ final class EtcdWatch implements AutoCloseable {
   }
 
   /**
-   * Returns what has arrived, after waiting for the first response: changes as {@code [revision,
-   * value, key]}, with null for a deletion, and notices of progress as {@code [revision]}.
+   * Waits for the first response, then removes and returns everything that has arrived: changes as
+   * {@code [revision, value, key]}, with a null value for a deletion, and progress notifications as
+   * {@code [revision]}.
    */
-  List<List<?>> take(Duration patience) throws InterruptedException {
-    List<List<?>> all = new ArrayList<>();
-    for (List<List<?>> more = responses.poll(patience.toMillis(), TimeUnit.MILLISECONDS);
-        more != null;
-        more = responses.poll()) {
-      all.addAll(more);
+  List<List<?>> drain(Duration timeout) throws InterruptedException {
+    List<List<?>> events = new ArrayList<>();
+    for (List<List<?>> response = responses.poll(timeout.toMillis(), TimeUnit.MILLISECONDS);
+        response != null;
+        response = responses.poll()) {
+      events.addAll(response);
     }
-    all.stream().filter(it -> it.size() > 1).forEach(change -> position = (Long) change.getFirst());
-    return all;
+    events.stream()
+        .filter(it -> it.size() > 1)
+        .forEach(change -> position = (Long) change.getFirst());
+    return events;
   }
 
   private void read() {
-    // A notice for the whole stream may come before this watch is created, and does not cover it.
+    // A progress notification for the whole stream may arrive before this watch is created, and
+    // then does not apply to it.
     boolean isCreated = false;
     try (BufferedReader lines =
         new BufferedReader(new InputStreamReader(body, StandardCharsets.UTF_8))) {
       for (String line = lines.readLine(); line != null; line = lines.readLine()) {
         JsonNode result = JsonTrees.parse(line).path("result");
-        // The first watch of a stream has the id 0, and a notice for all of them has -1.
+        // The first watch of a stream has the id 0, and a notification for all watches has -1.
         if (result.path("watch_id").asLong() > 0) {
           continue;
         }

@@ -28,7 +28,7 @@ final class RedisConnection implements StoreConnection {
   private static final Duration CONNECT_TIMEOUT = Duration.ofMillis(500);
 
   /** Errors after which a command was not executed, because this server could not do it. */
-  private static final Set<String> REFUSALS =
+  private static final Set<String> REFUSAL_CODES =
       Set.of(
           "ASK",
           "BUSY",
@@ -92,8 +92,8 @@ final class RedisConnection implements StoreConnection {
   }
 
   /**
-   * Fails unless this server is a master, since replicas answer reads with old values. Users may be
-   * denied ROLE, but HELLO has the role, too. A store that knows neither has no replicas.
+   * Fails unless this server is a master, since replicas return stale values. A user may be denied
+   * ROLE, but HELLO also reports the role. A store that knows neither command has no replicas.
    */
   private void requireMaster() throws IOException, DefiniteFailureException {
     if (!asksRole) {
@@ -105,12 +105,12 @@ final class RedisConnection implements StoreConnection {
         reply instanceof List<?> parts && !parts.isEmpty() ? parts.getFirst() : roleInHello();
     if (role == null
         && reply instanceof RespConnection.ErrorReply error
-        && REFUSALS.contains(error.code())) {
-      throw DefiniteFailureException.here(
+        && REFUSAL_CODES.contains(error.code())) {
+      throw DefiniteFailureException.refusedByServer(
           "cannot tell whether this server is a master: " + error.message());
     }
     if (role != null && !role.equals("master")) {
-      throw DefiniteFailureException.here(
+      throw DefiniteFailureException.refusedByServer(
           "this server is a " + (role.equals("slave") ? "replica" : role));
     }
   }
@@ -124,7 +124,9 @@ final class RedisConnection implements StoreConnection {
   }
 
   /**
-   * @throws IllegalArgumentException if the text is not {@code host:port}
+   * Parses an address.
+   *
+   * @throws IllegalArgumentException if the string is not {@code host:port}
    */
   static InetSocketAddress address(String text) {
     int colon = text.lastIndexOf(':');
@@ -135,7 +137,10 @@ final class RedisConnection implements StoreConnection {
         text.substring(0, colon), Integer.parseInt(text.substring(colon + 1)));
   }
 
-  /** A master that was demoted refuses changes, but keeps its connections and answers reads. */
+  /**
+   * Checks the role again after a read: a demoted master refuses changes, but keeps its connections
+   * and answers reads.
+   */
   @Override
   public @Nullable Object perform(Op op) throws IOException, DefiniteFailureException {
     Object result = send(op);
@@ -147,30 +152,31 @@ final class RedisConnection implements StoreConnection {
 
   private @Nullable Object send(Op op) throws IOException, DefiniteFailureException {
     if (op.f().equals("txn")) {
-      return alone(() -> transaction(op));
+      return runExclusively(() -> transaction(op));
     }
     String object = StoreOperations.object(op);
     String key = prefix + object + ":" + OperationArguments.key(op);
     return switch (object + " " + op.f()) {
       case "register read", "register get" -> value(call(List.of("GET", key)));
-      case "register write", "register put" -> change(op, "SET", key, OperationArguments.text(op));
+      case "register write", "register put" ->
+          change(op, "SET", key, OperationArguments.stringValue(op));
       case "register delete" -> change(op, "DEL", key);
-      case "register cas" -> alone(() -> compareAndSet(op, key));
-      case "set add" -> change(op, "SADD", key, OperationArguments.text(op));
+      case "register cas" -> runExclusively(() -> compareAndSet(op, key));
+      case "set add" -> change(op, "SADD", key, OperationArguments.stringValue(op));
       case "set read" -> values(call(List.of("SMEMBERS", key)));
-      case "counter add" -> change(op, "INCRBY", key, OperationArguments.text(op));
+      case "counter add" -> change(op, "INCRBY", key, OperationArguments.stringValue(op));
       case "counter read" -> Objects.requireNonNullElse(value(call(List.of("GET", key))), 0L);
-      case "list append" -> change(op, "RPUSH", key, OperationArguments.text(op));
+      case "list append" -> change(op, "RPUSH", key, OperationArguments.stringValue(op));
       case "list read" -> values(call(List.of("LRANGE", key, "0", "-1")));
-      case "queue enqueue" -> change(op, "LPUSH", key, OperationArguments.text(op));
+      case "queue enqueue" -> change(op, "LPUSH", key, OperationArguments.stringValue(op));
       case "queue dequeue" -> value(call(List.of("RPOP", key)));
-      case "bank transfer" -> alone(() -> transfer(op, key));
-      case "bank read" -> hash(key);
+      case "bank transfer" -> runExclusively(() -> transfer(op, key));
+      case "bank read" -> readHash(key);
       case "monotonic inc" ->
           Collections.singletonMap(
-              OperationArguments.text(op),
-              call(List.of("HINCRBY", key, OperationArguments.text(op), "1")));
-      case "monotonic read" -> ResultShapes.named(op, hash(key));
+              OperationArguments.stringValue(op),
+              call(List.of("HINCRBY", key, OperationArguments.stringValue(op), "1")));
+      case "monotonic read" -> ResultShapes.requestedCounters(op, readHash(key));
       case "id generate" -> call(List.of("INCR", key));
       case "log send" -> {
         List<?> message = OperationArguments.pair(op);
@@ -198,7 +204,7 @@ final class RedisConnection implements StoreConnection {
     return op.value();
   }
 
-  private Map<String, @Nullable Object> hash(String key)
+  private Map<String, @Nullable Object> readHash(String key)
       throws IOException, DefiniteFailureException {
     List<@Nullable Object> pairs = values(call(List.of("HGETALL", key)));
     Map<String, @Nullable Object> fields = new TreeMap<>();
@@ -219,12 +225,16 @@ final class RedisConnection implements StoreConnection {
                     "-1"))
             .toList();
     Iterator<@Nullable Object> replies =
-        (commands.isEmpty() ? List.<@Nullable Object>of() : calls(commands)).iterator();
-    return ResultShapes.polled(op, (log, from) -> values(replies.next()));
+        (commands.isEmpty() ? List.<@Nullable Object>of() : pipeline(commands)).iterator();
+    return ResultShapes.pollResult(op, (log, from) -> values(replies.next()));
   }
 
-  /** Performs commands with MULTI, which would also take in those of other threads. */
-  private @Nullable Object alone(Exchange exchange) throws IOException, DefiniteFailureException {
+  /**
+   * Runs an exchange with exclusive use of the connection, since MULTI would also queue the
+   * commands of other threads.
+   */
+  private @Nullable Object runExclusively(Exchange exchange)
+      throws IOException, DefiniteFailureException {
     synchronized (stream) {
       try {
         return exchange.perform();
@@ -256,28 +266,28 @@ final class RedisConnection implements StoreConnection {
       throws IOException, DefiniteFailureException {
     List<?> pair = OperationArguments.pair(op);
     List<@Nullable Object> state =
-        calls(List.of(List.of("WATCH", key), List.of("GET", key), List.of("MULTI")));
-    Object found = value(state.get(1));
-    if (!Objects.equals(pair.getFirst(), found)) {
+        pipeline(List.of(List.of("WATCH", key), List.of("GET", key), List.of("MULTI")));
+    Object currentValue = value(state.get(1));
+    if (!Objects.equals(pair.getFirst(), currentValue)) {
       Object ignored = call(List.of("DISCARD"));
-      throw DefiniteFailureException.because("found " + found);
+      throw DefiniteFailureException.dueToState("found " + currentValue);
     }
     if (execute(List.of(List.of("SET", key, String.valueOf(pair.getLast())))).isEmpty()) {
-      throw DefiniteFailureException.because("the value changed meanwhile");
+      throw DefiniteFailureException.dueToState("the value changed meanwhile");
     }
     return op.value();
   }
 
   private Object transaction(Op op) throws IOException, DefiniteFailureException {
-    boolean lists = op.extra().getOrDefault("object", "list").equals("list");
+    boolean usesLists = op.extra().getOrDefault("object", "list").equals("list");
     List<TransactionStep> steps = TransactionStep.of(op);
     List<List<String>> commands = new ArrayList<>();
     for (TransactionStep step : steps) {
-      String key = prefix + HASH_TAG + (lists ? "list:" : "register:") + step.key();
+      String key = prefix + HASH_TAG + (usesLists ? "list:" : "register:") + step.key();
       commands.add(
           switch (step.f()) {
             case TransactionStep.READ ->
-                lists ? List.of("LRANGE", key, "0", "-1") : List.of("GET", key);
+                usesLists ? List.of("LRANGE", key, "0", "-1") : List.of("GET", key);
             case "append" -> List.of("RPUSH", key, String.valueOf(step.value()));
             case "w" -> List.of("SET", key, String.valueOf(step.value()));
             default -> throw new IllegalArgumentException("unknown step " + step);
@@ -285,13 +295,14 @@ final class RedisConnection implements StoreConnection {
     }
     Object ignored = call(List.of("MULTI"));
     List<?> replies = execute(commands).orElseThrow(() -> new IOException("EXEC returned nothing"));
-    List<Object> done = new ArrayList<>();
+    List<Object> completedSteps = new ArrayList<>();
     for (int at = 0; at < steps.size(); at++) {
       TransactionStep step = steps.get(at);
       Object reply = replies.get(at);
-      done.add(step.found(step.reads() ? lists ? values(reply) : value(reply) : step.value()));
+      completedSteps.add(
+          step.withResult(step.reads() ? usesLists ? values(reply) : value(reply) : step.value()));
     }
-    return done;
+    return completedSteps;
   }
 
   /**
@@ -304,7 +315,7 @@ final class RedisConnection implements StoreConnection {
       throws IOException, DefiniteFailureException {
     List<List<String>> all = new ArrayList<>(commands);
     all.add(List.of("EXEC"));
-    Object result = calls(all).getLast();
+    Object result = pipeline(all).getLast();
     if (result == null) {
       return Optional.empty();
     }
@@ -320,11 +331,11 @@ final class RedisConnection implements StoreConnection {
   }
 
   private @Nullable Object call(List<String> command) throws IOException, DefiniteFailureException {
-    return calls(List.of(command)).getFirst();
+    return pipeline(List.of(command)).getFirst();
   }
 
   /** Sends commands together; fails with the first error among the replies. */
-  private List<@Nullable Object> calls(List<List<String>> commands)
+  private List<@Nullable Object> pipeline(List<List<String>> commands)
       throws IOException, DefiniteFailureException {
     List<@Nullable Object> replies = stream.send(commands);
     for (Object reply : replies) {
@@ -337,8 +348,8 @@ final class RedisConnection implements StoreConnection {
           throw DefiniteFailureException.movedTo(
               error.message().substring(error.message().lastIndexOf(' ') + 1), error.message());
         }
-        if (REFUSALS.contains(error.code())) {
-          throw DefiniteFailureException.here(error.message());
+        if (REFUSAL_CODES.contains(error.code())) {
+          throw DefiniteFailureException.refusedByServer(error.message());
         }
         throw new IOException(error.message());
       }
@@ -346,7 +357,7 @@ final class RedisConnection implements StoreConnection {
     return replies;
   }
 
-  /** Converts a text that is a whole number to that number; returns any other reply unchanged. */
+  /** Converts a string that is a whole number to that number; returns any other reply unchanged. */
   private static @Nullable Object value(@Nullable Object reply) {
     return reply instanceof String text && text.matches("-?\\d{1,18}") ? Long.valueOf(text) : reply;
   }

@@ -23,8 +23,8 @@ import org.jspecify.annotations.Nullable;
  * Sends commands in the Redis serialization protocol (RESP2) and reads the replies: a {@code
  * String}, a {@code Long}, a {@code List}, an {@link ErrorReply}, or null.
  *
- * <p>Thread-safe: a thread sends its commands without waiting for the replies to those of others,
- * and the threads read their replies in the order in which they have sent.
+ * <p>Thread-safe: a thread sends its commands without waiting for other threads' replies, and the
+ * threads read their replies in the order in which they sent.
  */
 final class RespConnection implements AutoCloseable {
   private final Socket socket;
@@ -32,7 +32,7 @@ final class RespConnection implements AutoCloseable {
   private final OutputStream out;
 
   /** Completes when the replies to all commands so far were read, or with false if that failed. */
-  private CompletableFuture<Boolean> allRead = CompletableFuture.completedFuture(true);
+  private CompletableFuture<Boolean> allRepliesRead = CompletableFuture.completedFuture(true);
 
   /** A reply that reports an error, such as {@code READONLY You can't write against a replica}. */
   record ErrorReply(String message) {
@@ -43,7 +43,9 @@ final class RespConnection implements AutoCloseable {
   }
 
   /**
-   * @param settings with the time limit for each reply
+   * Connects to a server.
+   *
+   * @param settings includes the timeout for each reply
    */
   RespConnection(InetSocketAddress server, Duration connectTimeout, DriverSettings settings)
       throws IOException {
@@ -53,10 +55,10 @@ final class RespConnection implements AutoCloseable {
       socket.setSoTimeout((int) settings.timeout().toMillis());
       socket.connect(server, (int) connectTimeout.toMillis());
       Optional<TlsSettings> tls = settings.connection().tls();
-      Socket used =
-          tls.isPresent() ? TlsSettings.secure(tls, socket, server.getHostString()) : socket;
-      in = new BufferedInputStream(used.getInputStream());
-      out = used.getOutputStream();
+      Socket transport =
+          tls.isPresent() ? TlsSettings.handshake(tls, socket, server.getHostString()) : socket;
+      in = new BufferedInputStream(transport.getInputStream());
+      out = transport.getOutputStream();
     } catch (IOException e) {
       socket.close();
       throw e;
@@ -68,25 +70,27 @@ final class RespConnection implements AutoCloseable {
    * while the caller holds the lock of this object.
    */
   List<@Nullable Object> send(List<List<String>> commands) throws IOException {
-    CompletableFuture<Boolean> ownRead = new CompletableFuture<>();
+    CompletableFuture<Boolean> ownRepliesRead = new CompletableFuture<>();
     try {
-      if (!enqueue(commands, ownRead).join()) {
+      if (!enqueue(commands, ownRepliesRead).join()) {
         // The next reply could belong to an earlier command.
         throw new IOException("an earlier command on the same connection got no reply");
       }
-      List<@Nullable Object> replies = replies(commands.size());
-      ownRead.complete(true);
+      List<@Nullable Object> replies = readReplies(commands.size());
+      ownRepliesRead.complete(true);
       return replies;
     } finally {
-      ownRead.complete(false);
+      ownRepliesRead.complete(false);
     }
   }
 
-  /** Writes commands, and returns what completes when their replies are the next ones. */
+  /**
+   * Writes commands, and returns a future that completes when all earlier replies have been read.
+   */
   private synchronized CompletableFuture<Boolean> enqueue(
-      List<List<String>> commands, CompletableFuture<Boolean> ownRead) throws IOException {
-    CompletableFuture<Boolean> earlierRead = allRead;
-    allRead = ownRead;
+      List<List<String>> commands, CompletableFuture<Boolean> ownRepliesRead) throws IOException {
+    CompletableFuture<Boolean> earlierRepliesRead = allRepliesRead;
+    allRepliesRead = ownRepliesRead;
     ByteArrayOutputStream request = new ByteArrayOutputStream();
     for (List<String> words : commands) {
       write(request, "*" + words.size());
@@ -96,48 +100,48 @@ final class RespConnection implements AutoCloseable {
       }
     }
     request.writeTo(out);
-    return earlierRead;
+    return earlierRepliesRead;
   }
 
   private static void write(ByteArrayOutputStream request, String line) {
     request.writeBytes((line + "\r\n").getBytes(StandardCharsets.UTF_8));
   }
 
-  private @Nullable Object reply() throws IOException {
-    String line = line();
+  private @Nullable Object readReply() throws IOException {
+    String line = readLine();
     String rest = line.isEmpty() ? "" : line.substring(1);
     return switch (line.isEmpty() ? ' ' : line.charAt(0)) {
       case '+' -> rest;
       case '-' -> new ErrorReply(rest);
       case ':' -> number(rest);
-      case '$' -> text(size(rest));
-      case '*' -> size(rest) < 0 ? null : replies(size(rest));
+      case '$' -> readBulkString(parseSize(rest));
+      case '*' -> parseSize(rest) < 0 ? null : readReplies(parseSize(rest));
       default -> throw new IOException("not a reply of the Redis protocol: " + line);
     };
   }
 
-  /** Reads a text of this size; returns null if the size is negative. */
-  private @Nullable String text(int size) throws IOException {
+  /** Reads a string of this size; returns null if the size is negative. */
+  private @Nullable String readBulkString(int size) throws IOException {
     if (size < 0) {
       return null;
     }
     try (AnswerBuffer text = new AnswerBuffer()) {
-      if (!text.addFrom(in, size) || !line().isEmpty()) {
+      if (!text.addFrom(in, size) || !readLine().isEmpty()) {
         throw new EOFException("the reply is incomplete");
       }
-      return text.take();
+      return text.drain();
     }
   }
 
-  private List<@Nullable Object> replies(int size) throws IOException {
+  private List<@Nullable Object> readReplies(int size) throws IOException {
     List<@Nullable Object> elements = new ArrayList<>();
     for (int count = 0; count < size; count++) {
-      elements.add(reply());
+      elements.add(readReply());
     }
     return elements;
   }
 
-  private static int size(String text) throws IOException {
+  private static int parseSize(String text) throws IOException {
     long size = number(text);
     if (size > AnswerBuffer.BYTES_MAX) {
       throw new UnreadableAnswerException(AnswerBuffer.TOO_LARGE);
@@ -153,7 +157,7 @@ final class RespConnection implements AutoCloseable {
     }
   }
 
-  private String line() throws IOException {
+  private String readLine() throws IOException {
     ByteArrayOutputStream line = new ByteArrayOutputStream();
     for (int next = in.read(); next != '\n'; next = in.read()) {
       if (next < 0) {

@@ -30,7 +30,7 @@ final class ResultShapes {
   }
 
   /** The counters that a read names; null for those that do not exist. */
-  static Map<String, @Nullable Object> named(Op read, Map<String, ?> counters) {
+  static Map<String, @Nullable Object> requestedCounters(Op read, Map<String, ?> counters) {
     Map<String, @Nullable Object> found = new TreeMap<>();
     if (read.value() instanceof List<?> names) {
       names.forEach(name -> found.put(String.valueOf(name), counters.get(String.valueOf(name))));
@@ -39,17 +39,17 @@ final class ResultShapes {
   }
 
   /** The result of a poll of logs whose offsets are positions in a list. */
-  static <E extends Exception> Map<String, Object> polled(Op poll, LogReader<E> logs) throws E {
-    Map<String, Object> polled = new TreeMap<>();
+  static <E extends Exception> Map<String, Object> pollResult(Op poll, LogReader<E> logs) throws E {
+    Map<String, Object> pollResult = new TreeMap<>();
     for (Object log : fields(poll).keySet()) {
       long from = field(poll, log.toString());
       List<?> messages = logs.read(log.toString(), from);
-      polled.put(
+      pollResult.put(
           log.toString(),
           IntStream.range(0, messages.size())
               .mapToObj(at -> Arrays.asList(from + at, messages.get(at)))
               .toList());
     }
-    return polled;
+    return pollResult;
   }
 }

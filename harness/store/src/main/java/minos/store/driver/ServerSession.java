@@ -10,25 +10,27 @@ import minos.store.request.StoreOperations;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The stay of a client at one server. The first operation opens the connection, which is closed
+ * A client's session with one server. The first operation opens the connection, which is closed
  * when the client has left and its last operation has ended. Thread-safe.
  */
 final class ServerSession {
   private final DriverSettings.Server server;
   private final StoreConnection.Opener opener;
 
-  /** The client until it leaves, and each operation until it ends. */
-  private final AtomicInteger users = new AtomicInteger(1);
+  /**
+   * The reference count: one for the client until it leaves, and one for each running operation.
+   */
+  private final AtomicInteger referenceCount = new AtomicInteger(1);
 
   private @Nullable StoreConnection connection;
 
   /**
    * The outcome of an operation at this server.
    *
-   * @param shouldLeave whether the connection is of no further use
+   * @param shouldDisconnect whether the connection is of no further use
    * @param redirect the address of the server that has the object, if this one named it
    */
-  record Answer(Completion completion, boolean shouldLeave, Optional<String> redirect) {}
+  record Answer(Completion completion, boolean shouldDisconnect, Optional<String> redirect) {}
 
   ServerSession(DriverSettings.Server server, StoreConnection.Opener opener) {
     this.server = server;
@@ -37,12 +39,12 @@ final class ServerSession {
 
   /** Keeps the connection open until {@link #release} is called once more. */
   void retain() {
-    users.incrementAndGet();
+    referenceCount.incrementAndGet();
   }
 
   /** Closes the connection if this was its last user; may block. */
   void release() {
-    if (users.decrementAndGet() == 0) {
+    if (referenceCount.decrementAndGet() == 0) {
       disconnect();
     }
   }
@@ -53,23 +55,25 @@ final class ServerSession {
    * @throws IllegalArgumentException if the protocol does not support it
    */
   Answer perform(Op op) {
-    StoreConnection used;
+    StoreConnection openConnection;
     try {
-      used = connection();
+      openConnection = ensureConnected();
     } catch (Exception e) {
       // The operation was not sent.
-      return new Answer(ended(Op.Type.FAIL, op, e), true, Optional.empty());
+      return new Answer(errorCompletion(Op.Type.FAIL, op, e), true, Optional.empty());
     }
     try {
-      Completion done = new Completion(Op.Type.OK, used.perform(op), Map.of("node", server.node()));
+      Completion done =
+          new Completion(Op.Type.OK, openConnection.perform(op), Map.of("node", server.node()));
       return new Answer(done, false, Optional.empty());
     } catch (DefiniteFailureException e) {
-      return new Answer(ended(Op.Type.FAIL, op, e), e.mayWorkElsewhere(), e.address());
+      return new Answer(
+          errorCompletion(Op.Type.FAIL, op, e), e.mayWorkElsewhere(), e.redirectAddress());
     } catch (IllegalArgumentException e) {
       throw e;
     } catch (Exception e) {
       Op.Type type = onlyReads(op) ? Op.Type.FAIL : Op.Type.INFO;
-      return new Answer(ended(type, op, e), true, Optional.empty());
+      return new Answer(errorCompletion(type, op, e), true, Optional.empty());
     }
   }
 
@@ -81,19 +85,19 @@ final class ServerSession {
     };
   }
 
-  private Completion ended(Op.Type type, Op op, Exception why) {
-    String words =
-        why instanceof DefiniteFailureException || why instanceof UnreadableAnswerException
-            ? String.valueOf(why.getMessage())
-            : why.toString();
-    String error = words.lines().findFirst().orElse("");
-    Completion completion = StoreOperations.ended(type, op, error, server.node());
-    return why instanceof UnreadableAnswerException
+  private Completion errorCompletion(Op.Type type, Op op, Exception cause) {
+    String message =
+        cause instanceof DefiniteFailureException || cause instanceof UnreadableAnswerException
+            ? String.valueOf(cause.getMessage())
+            : cause.toString();
+    String error = message.lines().findFirst().orElse("");
+    Completion completion = StoreOperations.errorCompletion(type, op, error, server.node());
+    return cause instanceof UnreadableAnswerException
         ? UnreadableAnswerException.mark(completion)
         : completion;
   }
 
-  private synchronized StoreConnection connection() throws Exception {
+  private synchronized StoreConnection ensureConnected() throws Exception {
     if (connection == null) {
       connection = opener.open(server);
     }
@@ -105,7 +109,7 @@ final class ServerSession {
       try {
         connection.close();
       } catch (Exception e) {
-        // It may be broken already.
+        // The connection may be broken already.
       }
     }
   }

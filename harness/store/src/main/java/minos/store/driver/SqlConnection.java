@@ -23,36 +23,37 @@ import org.jspecify.annotations.Nullable;
 final class SqlConnection implements StoreConnection {
 
   /** The class of the SQLSTATE codes that report a rollback, such as a serialization failure. */
-  private static final String ROLLBACK = "40";
+  private static final String ROLLBACK_STATE_CLASS = "40";
 
   /**
    * The SQLSTATE code for "statement completion unknown", which does not prove a rollback although
    * it is in the class of rollbacks.
    */
-  private static final String UNKNOWN = "40003";
+  private static final String COMPLETION_UNKNOWN_STATE = "40003";
 
   /** The class of the SQLSTATE codes that report a violated constraint. */
-  private static final String CONSTRAINT = "23";
+  private static final String CONSTRAINT_STATE_CLASS = "23";
 
   /** The SQLSTATE codes of statements that were interrupted, possibly after they had written. */
-  private static final Set<String> INTERRUPTED = Set.of(UNKNOWN, "57014", "70100");
+  private static final Set<String> INTERRUPTED_STATES =
+      Set.of(COMPLETION_UNKNOWN_STATE, "57014", "70100");
 
   /** The warning of MySQL and MariaDB that a rollback has left changes behind. */
   private static final int INCOMPLETE_ROLLBACK = 1196;
 
   private final Connection connection;
   private final SqlTables tables;
-  private final SqlStatements objects;
+  private final SqlStatements statements;
   private final int timeoutSeconds;
 
   /** Whether the server has warned that the latest rollback was incomplete. */
-  private boolean hasLeftChanges;
+  private boolean wasRollbackIncomplete;
 
   private SqlConnection(Connection connection, SqlTables tables, int timeoutSeconds) {
     this.tables = tables;
     this.timeoutSeconds = timeoutSeconds;
     this.connection = connection;
-    this.objects = new SqlStatements(connection, tables);
+    this.statements = new SqlStatements(connection, tables);
   }
 
   static SqlConnection open(DriverSettings.Server server, DriverSettings settings, SqlTables tables)
@@ -72,9 +73,9 @@ final class SqlConnection implements StoreConnection {
     DriverManager.setLoginTimeout(seconds);
     Connection connection = DriverManager.getConnection(server.address(), login);
     try {
-      limitReplies(connection, settings.timeout());
+      setReplyTimeout(connection, settings.timeout());
       tables.create(connection, server.node());
-      isolate(connection, settings.isolation());
+      setIsolation(connection, settings.isolation());
       connection.setAutoCommit(false);
       return new SqlConnection(connection, tables, seconds);
     } catch (SQLException e) {
@@ -83,7 +84,10 @@ final class SqlConnection implements StoreConnection {
     }
   }
 
-  /** JDBC has no common way to name certificates; empty for drivers that Minos does not know. */
+  /**
+   * Returns the driver-specific TLS properties, since JDBC has no common way to name certificates;
+   * empty for drivers that Minos does not know.
+   */
   static Map<String, String> tlsProperties(String url, TlsSettings tls) {
     String ca = tls.ca().toAbsolutePath().toString();
     if (url.startsWith("jdbc:postgresql:")) {
@@ -94,7 +98,7 @@ final class SqlConnection implements StoreConnection {
         : Map.of();
   }
 
-  private static void isolate(Connection connection, Isolation isolation) throws SQLException {
+  private static void setIsolation(Connection connection, Isolation isolation) throws SQLException {
     try {
       connection.setTransactionIsolation(level(isolation));
     } catch (SQLException e) {
@@ -107,11 +111,11 @@ final class SqlConnection implements StoreConnection {
   }
 
   /** Limits how long a reply may take, if the driver can. */
-  private static void limitReplies(Connection connection, Duration timeout) throws SQLException {
+  private static void setReplyTimeout(Connection connection, Duration timeout) throws SQLException {
     try {
       connection.setNetworkTimeout(Runnable::run, (int) timeout.toMillis());
     } catch (SQLFeatureNotSupportedException e) {
-      // The run limits each operation, too.
+      // The run has its own timeout for each operation.
     }
   }
 
@@ -131,15 +135,15 @@ final class SqlConnection implements StoreConnection {
       throws SQLException, DefiniteFailureException {
     Object result;
     try {
-      result = objects.perform(op);
+      result = statements.perform(op);
     } catch (SQLException e) {
-      boolean isAnswered = rollBack() && connection.isValid(timeoutSeconds);
-      if (objects.hasSentWrite() && !(isAnswered && isUndone(e))) {
+      boolean isRollbackConfirmed = rollBack() && connection.isValid(timeoutSeconds);
+      if (statements.hasSentWrite() && !(isRollbackConfirmed && isUndone(e))) {
         throw e;
       }
-      throw isAnswered && rolledBack(e)
-          ? DefiniteFailureException.because(describe(e))
-          : DefiniteFailureException.here(describe(e));
+      throw isRollbackConfirmed && impliesRollback(e)
+          ? DefiniteFailureException.dueToState(describe(e))
+          : DefiniteFailureException.refusedByServer(describe(e));
     } catch (DefiniteFailureException e) {
       boolean ignored = rollBack();
       throw e;
@@ -147,10 +151,10 @@ final class SqlConnection implements StoreConnection {
     try {
       connection.commit();
     } catch (SQLException e) {
-      if (rolledBack(e)) {
+      if (impliesRollback(e)) {
         throw rollBack()
-            ? DefiniteFailureException.because(describe(e))
-            : DefiniteFailureException.here(describe(e));
+            ? DefiniteFailureException.dueToState(describe(e))
+            : DefiniteFailureException.refusedByServer(describe(e));
       }
       throw e;
     }
@@ -159,14 +163,15 @@ final class SqlConnection implements StoreConnection {
 
   /** Whether the rollback after this error has undone all writes. */
   private boolean isUndone(SQLException e) throws SQLException {
-    return !INTERRUPTED.contains(String.valueOf(e.getSQLState()))
+    return !INTERRUPTED_STATES.contains(String.valueOf(e.getSQLState()))
         && connection.getMetaData().supportsTransactions()
-        && !hasLeftChanges;
+        && !wasRollbackIncomplete;
   }
 
-  static boolean rolledBack(SQLException e) {
+  static boolean impliesRollback(SQLException e) {
     String state = String.valueOf(e.getSQLState());
-    return !state.equals(UNKNOWN) && (state.startsWith(ROLLBACK) || state.startsWith(CONSTRAINT));
+    return !state.equals(COMPLETION_UNKNOWN_STATE)
+        && (state.startsWith(ROLLBACK_STATE_CLASS) || state.startsWith(CONSTRAINT_STATE_CLASS));
   }
 
   private static String describe(SQLException e) {
@@ -180,9 +185,9 @@ final class SqlConnection implements StoreConnection {
   private boolean rollBack() {
     try {
       connection.rollback();
-      hasLeftChanges = false;
+      wasRollbackIncomplete = false;
       for (SQLWarning each = connection.getWarnings(); each != null; each = each.getNextWarning()) {
-        hasLeftChanges |= each.getErrorCode() == INCOMPLETE_ROLLBACK;
+        wasRollbackIncomplete |= each.getErrorCode() == INCOMPLETE_ROLLBACK;
       }
       return true;
     } catch (SQLException e) {

@@ -18,24 +18,24 @@ import minos.store.request.StoreOperations;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Performs operations by SQL statements, within an open transaction. They are those that
- * PostgreSQL, MariaDB and H2 have in common.
+ * Performs operations within an open transaction, with SQL statements that PostgreSQL, MariaDB and
+ * H2 have in common.
  *
- * <p>A list is one text such as {@code 1,2,3} in one row, so that appends to it are writes of the
+ * <p>A list is one string such as {@code 1,2,3} in one row, so that all appends to it write the
  * same row.
  *
- * <p>Operations take turns in how they reach a row, since each way has its own code in a database:
- * by its key, within a range of keys, or through a secondary index; by an update, or by an upsert.
+ * <p>Operations vary in how they access a row, since each way has its own code in a database: by
+ * its key, within a range of keys, or through a secondary index; by an update, or by an upsert.
  */
 final class SqlStatements {
-  private static final int TURNS = 6;
+  private static final int VARIANT_COUNT = 6;
 
   private final Connection connection;
   private final SqlTables tables;
   private boolean hasSentWrite;
 
-  /** Chooses the statements of the present operation. */
-  private long turn;
+  /** Selects which variant of the statements the current operation uses. */
+  private long variant;
 
   SqlStatements(Connection connection, SqlTables tables) {
     this.tables = tables;
@@ -43,11 +43,13 @@ final class SqlStatements {
   }
 
   /**
+   * Performs an operation without committing it.
+   *
    * @throws DefiniteFailureException if the state of the object does not allow the operation
    */
   @Nullable Object perform(Op op) throws SQLException, DefiniteFailureException {
     hasSentWrite = false;
-    turn = new Seed(op.index()).below(TURNS);
+    variant = new Seed(op.index()).below(VARIANT_COUNT);
     if (op.f().equals("txn")) {
       return transaction(op);
     }
@@ -55,31 +57,31 @@ final class SqlStatements {
         op.extra().containsKey(Client.BALLAST) ? Client.BALLAST : StoreOperations.object(op);
     Object key = op.key();
     return switch (object + " " + op.f()) {
-      case "register read", "register get" -> value("minos_register", key);
+      case "register read", "register get" -> readValue("minos_register", key);
       case "register cas" -> compareAndSet(op);
-      case "ballast read" -> text(key);
+      case "ballast read" -> readBallast(key);
       case "ballast delete" -> update("DELETE FROM minos_ballast WHERE id = ?", key);
       case "set read", "rows read" ->
           query("SELECT element FROM minos_set WHERE id = ? ORDER BY element", key);
-      case "counter read" -> Objects.requireNonNullElse(value("minos_counter", key), 0L);
-      case "list read" -> list(key);
+      case "counter read" -> Objects.requireNonNullElse(readValue("minos_counter", key), 0L);
+      case "list read" -> readList(key);
       case "bank transfer" -> transfer(op);
       case "bank read" -> counters();
-      case "monotonic inc" -> Map.of(OperationArguments.text(op), add(op.value(), 1));
-      case "monotonic read" -> ResultShapes.named(op, counters());
-      case "rows insert" -> insertFirst(op);
+      case "monotonic inc" -> Map.of(OperationArguments.stringValue(op), add(op.value(), 1));
+      case "monotonic read" -> ResultShapes.requestedCounters(op, counters());
+      case "rows insert" -> insertIfAbsent(op);
       case "id generate" -> {
         updateOrInsert("minos_counter", "val + ?", 0L, 1L);
-        yield value("minos_counter", 0L);
+        yield readValue("minos_counter", 0L);
       }
       case "log send" -> {
         List<?> message = OperationArguments.pair(op);
         append(message.getFirst(), message.getLast());
-        yield list(message.getFirst()).size() - 1L;
+        yield readList(message.getFirst()).size() - 1L;
       }
       case "log poll" ->
-          ResultShapes.polled(
-              op, (log, from) -> list(Long.valueOf(log)).stream().skip(from).toList());
+          ResultShapes.pollResult(
+              op, (log, from) -> readList(Long.valueOf(log)).stream().skip(from).toList());
       default -> change(op, object);
     };
   }
@@ -92,7 +94,7 @@ final class SqlStatements {
           updateOrInsert("minos_register", "?", key, OperationArguments.number(op, op.value()));
       case "register delete" -> update("DELETE FROM minos_register WHERE id = ?", key);
       case "ballast write" ->
-          updateOrInsert("minos_ballast", "?", key, OperationArguments.text(op));
+          updateOrInsert("minos_ballast", "?", key, OperationArguments.stringValue(op));
       case "set add" ->
           update("INSERT INTO minos_set (id, element) VALUES (?, ?)", key, op.value());
       case "counter add" -> updateOrInsert("minos_counter", "val + ?", key, op.value());
@@ -111,7 +113,7 @@ final class SqlStatements {
 
   private @Nullable Object transfer(Op op) throws SQLException {
     long amount = ResultShapes.field(op, "amount");
-    // In the order of the accounts, so that transfers never wait for each other in a cycle.
+    // Update the accounts in ascending order, so that transfers never deadlock.
     for (Map.Entry<Long, Long> change :
         new TreeMap<>(
                 Map.of(
@@ -127,7 +129,7 @@ final class SqlStatements {
    * an update.
    */
   private long add(@Nullable Object key, long amount) throws SQLException {
-    if (!(value("minos_counter", key) instanceof Number old)) {
+    if (!(readValue("minos_counter", key) instanceof Number old)) {
       int ignored = update("INSERT INTO minos_counter (id, val) VALUES (?, ?)", key, amount);
       return amount;
     }
@@ -146,27 +148,27 @@ final class SqlStatements {
     }
   }
 
-  private @Nullable Object insertFirst(Op op) throws SQLException, DefiniteFailureException {
+  private @Nullable Object insertIfAbsent(Op op) throws SQLException, DefiniteFailureException {
     if (!query("SELECT element FROM minos_set WHERE id = ?", op.key()).isEmpty()) {
-      throw DefiniteFailureException.because("the key has a row");
+      throw DefiniteFailureException.dueToState("the key has a row");
     }
     int ignored = update("INSERT INTO minos_set (id, element) VALUES (?, ?)", op.key(), op.value());
     return op.value();
   }
 
   private Object transaction(Op op) throws SQLException {
-    boolean lists = op.extra().getOrDefault("object", "list").equals("list");
-    List<Object> done = new ArrayList<>();
+    boolean usesLists = op.extra().getOrDefault("object", "list").equals("list");
+    List<Object> completedSteps = new ArrayList<>();
     for (TransactionStep step : TransactionStep.of(op)) {
-      done.add(step.found(perform(step, lists)));
+      completedSteps.add(step.withResult(perform(step, usesLists)));
     }
-    return done;
+    return completedSteps;
   }
 
-  private @Nullable Object perform(TransactionStep step, boolean lists) throws SQLException {
+  private @Nullable Object perform(TransactionStep step, boolean usesLists) throws SQLException {
     switch (step.f()) {
       case TransactionStep.READ -> {
-        return lists ? list(step.key()) : value("minos_register", step.key());
+        return usesLists ? readList(step.key()) : readValue("minos_register", step.key());
       }
       case "append" -> append(step.key(), step.value());
       case "w" -> updateOrInsert("minos_register", "?", step.key(), step.value());
@@ -179,7 +181,7 @@ final class SqlStatements {
     List<?> pair = OperationArguments.pair(op);
     String sql = "UPDATE minos_register SET val = ? WHERE id = ? AND val = ?";
     if (update(sql, pair.getLast(), op.key(), pair.getFirst()) == 0) {
-      throw DefiniteFailureException.because("another value");
+      throw DefiniteFailureException.dueToState("another value");
     }
     return op.value();
   }
@@ -189,48 +191,52 @@ final class SqlStatements {
   }
 
   private void updateOrInsert(
-      String table, String next, @Nullable Object key, @Nullable Object value) throws SQLException {
-    updateOrInsert(table, next, key, value, value);
+      String table, String updateExpression, @Nullable Object key, @Nullable Object value)
+      throws SQLException {
+    updateOrInsert(table, updateExpression, key, value, value);
   }
 
   /**
    * Updates a row, or inserts it if it does not exist. Without an upsert that takes two statements;
    * if another client inserts the row in between, the transaction fails.
    *
-   * @param next the new {@code val} of a row that exists, with {@code operand} as its parameter
+   * @param updateExpression the SQL expression for the new {@code val} of an existing row, with
+   *     {@code operand} as its parameter
    */
   private void updateOrInsert(
       String table,
-      String next,
+      String updateExpression,
       @Nullable Object key,
-      @Nullable Object first,
+      @Nullable Object initialValue,
       @Nullable Object operand)
       throws SQLException {
     String insert = "INSERT INTO " + table + " (id, val) VALUES (?, ?)";
     String upsert =
-        turn % 2 == 0
+        variant % 2 == 0
             ? ""
             : switch (connection.getMetaData().getDatabaseProductName()) {
               case "PostgreSQL" ->
-                  " ON CONFLICT (id) DO UPDATE SET val = " + next.replace("val", table + ".val");
-              case "MariaDB", "MySQL" -> " ON DUPLICATE KEY UPDATE val = " + next;
+                  " ON CONFLICT (id) DO UPDATE SET val = "
+                      + updateExpression.replace("val", table + ".val");
+              case "MariaDB", "MySQL" -> " ON DUPLICATE KEY UPDATE val = " + updateExpression;
               default -> "";
             };
     if (!upsert.isEmpty()) {
-      int ignored = update(insert + upsert, key, first, operand);
-    } else if (update("UPDATE " + table + " SET val = " + next + " WHERE id = ?", operand, key)
+      int ignored = update(insert + upsert, key, initialValue, operand);
+    } else if (update(
+            "UPDATE " + table + " SET val = " + updateExpression + " WHERE id = ?", operand, key)
         == 0) {
-      int ignored = update(insert, key, first);
+      int ignored = update(insert, key, initialValue);
     }
   }
 
-  private @Nullable Object value(String table, @Nullable Object key) throws SQLException {
+  private @Nullable Object readValue(String table, @Nullable Object key) throws SQLException {
     String select = "SELECT val FROM " + table + " WHERE ";
     // With "id + 0" the database cannot look the key up, and has to use the other condition.
     List<Object> values;
-    if (turn == TURNS - 1 && key instanceof Long id) {
+    if (variant == VARIANT_COUNT - 1 && key instanceof Long id) {
       values = query(select + "id BETWEEN ? AND ? AND id + 0 = ?", id - 1, id + 1, id);
-    } else if (turn == TURNS - 2 && table.equals("minos_register")) {
+    } else if (variant == VARIANT_COUNT - 2 && table.equals("minos_register")) {
       values = query(select + "val > ? AND id + 0 = ?", Long.MIN_VALUE, key);
     } else {
       values = query(select + "id = ?", key);
@@ -238,15 +244,18 @@ final class SqlStatements {
     return values.isEmpty() ? null : values.getFirst();
   }
 
-  /** Some drivers return a long text as a handle, unless they are asked for a string. */
-  private @Nullable String text(@Nullable Object key) throws SQLException {
+  /**
+   * Reads a ballast value. Some drivers return a TEXT column as a handle, unless they are asked for
+   * a string.
+   */
+  private @Nullable String readBallast(@Nullable Object key) throws SQLException {
     try (PreparedStatement statement = prepared("SELECT val FROM minos_ballast WHERE id = ?", key);
         ResultSet rows = statement.executeQuery()) {
       return rows.next() ? rows.getString(1) : null;
     }
   }
 
-  private List<Long> list(@Nullable Object key) throws SQLException {
+  private List<Long> readList(@Nullable Object key) throws SQLException {
     List<Object> rows = query("SELECT val FROM minos_list WHERE id = ?", key);
     return rows.isEmpty()
         ? List.of()
@@ -272,7 +281,7 @@ final class SqlStatements {
   }
 
   private PreparedStatement prepared(String sql, @Nullable Object... values) throws SQLException {
-    PreparedStatement statement = connection.prepareStatement(tables.named(sql));
+    PreparedStatement statement = connection.prepareStatement(tables.withRunPrefix(sql));
     for (int at = 0; at < values.length; at++) {
       statement.setObject(at + 1, values[at]);
     }

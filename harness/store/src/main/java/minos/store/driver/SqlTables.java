@@ -10,7 +10,7 @@ import java.util.stream.Stream;
 
 /**
  * Creates the tables that a run needs, once on each server, before the first operation there. A
- * server that replicates them from another one may refuse that.
+ * replica that gets the tables from another server may refuse to create them.
  */
 final class SqlTables {
   /**
@@ -26,33 +26,36 @@ final class SqlTables {
           "CREATE TABLE IF NOT EXISTS minos_set (id BIGINT, element BIGINT,"
               + " PRIMARY KEY (id, element))");
 
-  private static final String BALLAST =
+  private static final String CREATE_BALLAST_TABLE =
       "CREATE TABLE IF NOT EXISTS minos_ballast (id BIGINT PRIMARY KEY, val TEXT)";
 
-  private static final String USUAL_PREFIX = "minos_";
+  private static final String DEFAULT_PREFIX = "minos_";
 
-  private final Set<String> attempted = new HashSet<>();
+  private final Set<String> attemptedServers = new HashSet<>();
   private final String prefix;
   private boolean created;
 
   /**
+   * Does not create any table yet.
+   *
    * @param prefix replaces {@code minos_} in the names of the tables, unless it is empty
    */
   SqlTables(String prefix) {
-    this.prefix = prefix.isEmpty() ? USUAL_PREFIX : prefix;
+    this.prefix = prefix.isEmpty() ? DEFAULT_PREFIX : prefix;
   }
 
   /** A statement with the names that the tables have in this run. */
-  String named(String statement) {
-    return statement.replace(USUAL_PREFIX, prefix);
+  String withRunPrefix(String statement) {
+    return statement.replace(DEFAULT_PREFIX, prefix);
   }
 
   void drop(Connection connection) throws SQLException {
     try (Statement statement = connection.createStatement()) {
-      for (String sql : Stream.concat(STATEMENTS.stream(), Stream.of(BALLAST)).toList()) {
+      for (String sql :
+          Stream.concat(STATEMENTS.stream(), Stream.of(CREATE_BALLAST_TABLE)).toList()) {
         boolean ignored =
             statement.execute(
-                named(
+                withRunPrefix(
                     sql.replaceFirst(
                         "CREATE TABLE IF NOT EXISTS (\\w+).*", "DROP TABLE IF EXISTS $1")));
       }
@@ -64,29 +67,36 @@ final class SqlTables {
    * in some databases.
    */
   synchronized void create(Connection connection, String server) throws SQLException {
-    if (attempted.contains(server)) {
+    if (attemptedServers.contains(server)) {
       return;
     }
     try (Statement statement = connection.createStatement()) {
       String product = connection.getMetaData().getDatabaseProductName();
       boolean isSqlServer = product.contains("SQL Server");
       for (String sql : STATEMENTS) {
-        boolean ignored = statement.execute(named(isSqlServer ? forSqlServer(sql) : sql));
+        boolean ignored = statement.execute(withRunPrefix(isSqlServer ? forSqlServer(sql) : sql));
       }
       created = true;
-      // Last, since a database that knows no long texts can still run all workloads.
+      // The ballast table comes last, since a database without long strings can still run all
+      // workloads.
       String ballast =
-          product.matches("MySQL|MariaDB") ? BALLAST.replace("TEXT", "MEDIUMTEXT") : BALLAST;
-      boolean ignored = statement.execute(named(isSqlServer ? forSqlServer(ballast) : ballast));
+          product.matches("MySQL|MariaDB")
+              ? CREATE_BALLAST_TABLE.replace("TEXT", "MEDIUMTEXT")
+              : CREATE_BALLAST_TABLE;
+      boolean ignored =
+          statement.execute(withRunPrefix(isSqlServer ? forSqlServer(ballast) : ballast));
     } catch (SQLException e) {
       if (!created) {
         throw e;
       }
     }
-    attempted.add(server);
+    attemptedServers.add(server);
   }
 
-  /** SQL Server has no {@code IF NOT EXISTS}, and no texts of a stated length above 8,000. */
+  /**
+   * Adapts a statement to SQL Server, which has no {@code IF NOT EXISTS} and no declared string
+   * lengths above 8,000.
+   */
   static String forSqlServer(String statement) {
     return statement
         .replaceFirst(

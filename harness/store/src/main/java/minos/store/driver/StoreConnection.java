@@ -22,9 +22,10 @@ public interface StoreConnection extends AutoCloseable {
    * Performs an operation.
    *
    * @return the value for the history
-   * @throws DefiniteFailureException if it certainly did not take effect, and never will
+   * @throws DefiniteFailureException if the operation certainly did not take effect, and never will
    * @throws IllegalArgumentException if the protocol does not support the operation
-   * @throws Exception any other one: the operation may take effect, and the connection is unusable
+   * @throws Exception in any other case; the operation may take effect, and the connection is
+   *     unusable
    */
   @Nullable Object perform(Op op) throws Exception;
 

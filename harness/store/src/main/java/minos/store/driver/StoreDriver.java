@@ -8,21 +8,22 @@ import minos.cluster.Client;
 import minos.time.Time;
 
 /**
- * Opens clients that use one protocol, such as that of Redis.
+ * Opens clients that use one protocol, such as the Redis protocol.
  *
- * @param servers that the clients talk to
- * @param clients creates a client from its number, which decides with which server it begins
+ * @param servers the servers that the clients talk to
+ * @param clientFactory creates a client from its process number, which determines its default
+ *     server
  * @param release closes the resources that the clients share
  */
 public record StoreDriver(
     List<DriverSettings.Server> servers,
-    IntFunction<Client> clients,
+    IntFunction<Client> clientFactory,
     Removal removal,
     Runnable release)
     implements AutoCloseable {
   /** Removes all keys or tables with the prefix of the run. */
   public interface Removal {
-    void at(DriverSettings.Server server) throws Exception;
+    void removeAt(DriverSettings.Server server) throws Exception;
   }
 
   /** Creates a driver whose clients each have their own blocking connections. */
@@ -39,19 +40,19 @@ public record StoreDriver(
   }
 
   public Client open(int process) {
-    return clients.apply(process);
+    return clientFactory.apply(process);
   }
 
   /**
-   * Asks every server, since each may have a part of the keys; replicas refuse.
+   * Removes the run's data on every server, since each may hold some of the keys; replicas refuse.
    *
-   * @return the last error if none has succeeded
+   * @return the last error if no server succeeded
    */
   public Optional<String> removeAll() {
     List<String> errors = new ArrayList<>();
     for (DriverSettings.Server server : servers) {
       try {
-        removal.at(server);
+        removal.removeAt(server);
       } catch (Exception e) {
         errors.add(server.node() + ": " + e.getMessage());
       }

@@ -11,40 +11,42 @@ import minos.time.Time;
 
 /** The protocols for which Minos has a built-in client. */
 public enum StoreProtocol {
-  REDIS("\"{address}:{client}\"", Operations.OF_DATABASES + ", queue enqueue, queue dequeue"),
+  REDIS("\"{address}:{client}\"", Operations.REDIS_AND_SQL + ", queue enqueue, queue dequeue"),
   JDBC(
       "jdbc:postgresql://{address}:{client}/postgres",
-      Operations.OF_DATABASES + ", rows read, rows insert"),
+      Operations.REDIS_AND_SQL + ", rows read, rows insert"),
   ETCD(
       "http://{address}:{client}",
-      Operations.OF_ALL
+      Operations.COMMON
           + ", watched write, watched watch, revisions txn, revisions range, revisions compact,"
           + " revisions watch, revisions watch-all");
 
-  /** Each is the kind of object and the name. */
+  /** Comma-separated lists of operations, each given as object kind and operation name. */
   private static final class Operations {
-    static final String OF_ALL =
+    static final String COMMON =
         "register read, register write, register cas, register delete, set add, set read";
-    static final String OF_DATABASES =
-        OF_ALL
+    static final String REDIS_AND_SQL =
+        COMMON
             + ", counter add, counter read, list append, list read, list txn, register txn, bank"
             + " transfer, bank read, monotonic inc, monotonic read, id generate, log send, log"
             + " poll";
   }
 
-  private final String example;
+  private final String exampleAddress;
   private final String operations;
 
   /**
-   * @param example the address of a server in a store description
+   * Defines a protocol.
+   *
+   * @param exampleAddress an example of a server address in a store description
    */
-  StoreProtocol(String example, String operations) {
-    this.example = example;
+  StoreProtocol(String exampleAddress, String operations) {
+    this.exampleAddress = exampleAddress;
     this.operations = operations;
   }
 
-  public String example() {
-    return example;
+  public String exampleAddress() {
+    return exampleAddress;
   }
 
   public boolean supports(String object, String name) {
@@ -55,7 +57,7 @@ public enum StoreProtocol {
    * Why the client cannot use these certificates, as the end of a sentence about them; empty if it
    * can.
    */
-  public Optional<String> tlsObstacle(String address, TlsSettings tls) {
+  public Optional<String> tlsProblem(String address, TlsSettings tls) {
     return switch (this) {
       case REDIS -> Optional.empty();
       case ETCD ->
@@ -67,7 +69,7 @@ public enum StoreProtocol {
                       + " else into the URL")
               .filter(any ->
                   SqlConnection.tlsProperties(address, tls).isEmpty()
-                      || tls.hasCertificate()
+                      || tls.hasClientCertificate()
                       || tls.serverName().isPresent());
     };
   }
@@ -95,7 +97,7 @@ public enum StoreProtocol {
    *
    * @param address as in {@link DriverSettings.Server}
    */
-  public Optional<String> obstacle(String address) {
+  public Optional<String> addressProblem(String address) {
     try {
       switch (this) {
         case REDIS -> {

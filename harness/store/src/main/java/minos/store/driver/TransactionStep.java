@@ -14,6 +14,8 @@ record TransactionStep(String f, Object key, @Nullable Object value) {
   static final String READ = "r";
 
   /**
+   * Parses the steps of a transaction.
+   *
    * @throws IllegalArgumentException if the value of the operation is not a transaction
    */
   static List<TransactionStep> of(Op op) {
@@ -35,8 +37,8 @@ record TransactionStep(String f, Object key, @Nullable Object value) {
     return f.equals(READ);
   }
 
-  /** A copy of the step with the value that it read. */
-  List<@Nullable Object> found(@Nullable Object result) {
+  /** Returns the step as a list for the history, with the given result as its value. */
+  List<@Nullable Object> withResult(@Nullable Object result) {
     return Arrays.asList(f, key, result);
   }
 }

@@ -15,15 +15,21 @@ import java.util.stream.Stream;
 import minos.cluster.UnreadableAnswerException;
 import minos.store.http.TlsSettings;
 
-/** Calls methods with messages in JSON, each exactly once. Its methods block; thread-safe. */
+/**
+ * Calls gRPC methods with messages given as JSON, and never retries. Its methods block;
+ * thread-safe.
+ */
 public final class GrpcClient implements AutoCloseable {
   private final Optional<TlsSettings> tls;
   private final Map<String, GrpcConnection> connections = new ConcurrentHashMap<>();
-  private final Map<String, GrpcMethod> reflected = new ConcurrentHashMap<>();
+  private final Map<String, GrpcMethod> reflectedMethods = new ConcurrentHashMap<>();
 
   /**
-   * @param definition empty to ask the server's reflection
-   * @param changes whether it may change something; then even a stream must end with {@code OK}
+   * A gRPC call to send.
+   *
+   * @param definition the method's definition; empty to look it up by server reflection
+   * @param mayChangeState whether the call may change something; then even a stream must end with
+   *     {@code OK}
    */
   public record Call(
       String server,
@@ -31,10 +37,12 @@ public final class GrpcClient implements AutoCloseable {
       Optional<GrpcMethod> definition,
       Map<String, String> headers,
       String body,
-      boolean changes) {}
+      boolean mayChangeState) {}
 
   /**
-   * @param json empty after an error, and for a stream without a message
+   * The result of a call.
+   *
+   * @param json the message; empty after an error, and for a stream without a message
    * @param error the name of the status with the server's message; empty for {@code OK}
    */
   public record Response(int status, String json, String error) {}
@@ -49,26 +57,27 @@ public final class GrpcClient implements AutoCloseable {
   }
 
   /**
+   * Sends a call and waits for its response.
+   *
    * @throws ConnectException if the call was not sent
    * @throws SocketTimeoutException if the answer did not arrive in time
-   * @throws UnreadableAnswerException if it is too large, or not the message that was expected
+   * @throws UnreadableAnswerException if the answer is too large, or not the expected message
    */
-  public Response send(Call call, Duration patience) throws IOException {
+  public Response send(Call call, Duration timeout) throws IOException {
     GrpcConnection connection =
         connections.computeIfAbsent(call.server(), it -> new GrpcConnection(it, tls));
     try {
-      return send(call, connection, patience);
+      return send(call, connection, timeout);
     } catch (IOException e) {
       // After a fault, the old connection would wait for the backoff of gRPC or of TCP.
       connections.remove(call.server(), connection);
-      connection.retire();
+      connection.shutDownGracefully();
       throw e;
     }
   }
 
-  private Response send(Call call, GrpcConnection connection, Duration patience)
-      throws IOException {
-    if (!connection.connect(patience)) {
+  private Response send(Call call, GrpcConnection connection, Duration timeout) throws IOException {
+    if (!connection.connect(timeout)) {
       throw new ConnectException(
           "no gRPC connection to %s, %s"
               .formatted(
@@ -78,7 +87,7 @@ public final class GrpcClient implements AutoCloseable {
     GrpcMethod method;
     byte[] request;
     try {
-      method = definition(call, connection, patience);
+      method = definition(call, connection, timeout);
       request = method.encode(call.body());
     } catch (IOException | IllegalArgumentException e) {
       throw new ConnectException(
@@ -90,18 +99,18 @@ public final class GrpcClient implements AutoCloseable {
         method,
         connection.call(
             call.method(),
-            call.changes() || !method.returnsStream(),
+            call.mayChangeState() || !method.returnsStream(),
             GrpcConnection.metadata(call.headers()),
             request,
-            patience));
+            timeout));
   }
 
-  private GrpcMethod definition(Call call, GrpcConnection connection, Duration patience)
+  private GrpcMethod definition(Call call, GrpcConnection connection, Duration timeout)
       throws IOException {
-    GrpcMethod method = call.definition().orElse(reflected.get(call.method()));
+    GrpcMethod method = call.definition().orElse(reflectedMethods.get(call.method()));
     if (method == null) {
-      method = new ServerReflection(connection, call.headers(), patience).method(call.method());
-      reflected.put(call.method(), method);
+      method = new ServerReflection(connection, call.headers(), timeout).method(call.method());
+      reflectedMethods.put(call.method(), method);
     }
     return method;
   }

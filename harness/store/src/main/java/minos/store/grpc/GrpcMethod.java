@@ -25,7 +25,9 @@ public final class GrpcMethod {
   }
 
   /**
-   * @param name one of {@link #namesIn} that file
+   * Links a file and looks up one of its methods.
+   *
+   * @param name a name that {@link #namesIn} returns for the file
    */
   static GrpcMethod of(String name, FileDescriptorProto file, ProtoLinker linker) {
     Descriptors.MethodDescriptor method =
@@ -51,7 +53,9 @@ public final class GrpcMethod {
   }
 
   /**
-   * @throws IllegalArgumentException if the JSON is not its request
+   * Converts a request from JSON to protobuf.
+   *
+   * @throws IllegalArgumentException if the JSON does not match the method's request type
    */
   byte[] encode(String json) {
     DynamicMessage.Builder request = DynamicMessage.newBuilder(method.getInputType());

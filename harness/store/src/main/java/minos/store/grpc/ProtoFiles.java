@@ -20,10 +20,12 @@ import minos.text.TextFiles;
 public final class ProtoFiles {
   private final List<Path> files = new ArrayList<>();
   private final Map<Path, FileDescriptorProto> parsed = new HashMap<>();
-  private final ProtoLinker linker = new ProtoLinker(this::imported);
+  private final ProtoLinker linker = new ProtoLinker(this::resolveImport);
 
   /**
-   * @param paths files, and folders with all below them
+   * Collects the files without parsing them.
+   *
+   * @param paths files, and folders to search recursively
    */
   public ProtoFiles(List<Path> paths) throws IOException {
     for (Path path : paths) {
@@ -39,8 +41,11 @@ public final class ProtoFiles {
   }
 
   /**
+   * Looks up a method.
+   *
    * @param name such as {@code kv.v1.KV/Get}
-   * @throws IllegalArgumentException with one line if there is none, or its files have a mistake
+   * @throws IllegalArgumentException with a one-line message if there is no such method, or its
+   *     files have a mistake
    */
   public GrpcMethod method(String name) {
     List<String> known = new ArrayList<>();
@@ -61,21 +66,21 @@ public final class ProtoFiles {
   }
 
   /**
-   * An import begins at a root that only the store's build knows. So this tries each folder above
-   * the importer, and then the given files; and then the same without the first parts of the name,
-   * as {@code github.com/me/kv/api/types.proto} needs.
+   * Finds an imported file. Import paths are relative to a root that only the store's build knows,
+   * so this tries each folder above the importer, and then the given files. It then repeats the
+   * search with leading path segments removed, as {@code github.com/me/kv/api/types.proto} needs.
    */
-  private Optional<FileDescriptorProto> imported(String name, FileDescriptorProto importer) {
-    Path from = Path.of(importer.getName());
-    Path whole = Path.of(name);
-    return IntStream.range(0, whole.getNameCount())
-        .mapToObj(skipped -> whole.subpath(skipped, whole.getNameCount()))
-        .flatMap(rest ->
+  private Optional<FileDescriptorProto> resolveImport(String name, FileDescriptorProto importer) {
+    Path importerPath = Path.of(importer.getName());
+    Path importPath = Path.of(name);
+    return IntStream.range(0, importPath.getNameCount())
+        .mapToObj(skipped -> importPath.subpath(skipped, importPath.getNameCount()))
+        .flatMap(suffix ->
             Stream.concat(
-                Stream.iterate(from.getParent(), Objects::nonNull, Path::getParent)
-                    .map(it -> it.resolve(rest).normalize()),
-                files.stream().filter(it -> it.endsWith(rest))))
-        .filter(it -> Files.isRegularFile(it) && !it.equals(from))
+                Stream.iterate(importerPath.getParent(), Objects::nonNull, Path::getParent)
+                    .map(it -> it.resolve(suffix).normalize()),
+                files.stream().filter(it -> it.endsWith(suffix))))
+        .filter(it -> Files.isRegularFile(it) && !it.equals(importerPath))
         .findFirst()
         .map(this::parse);
   }

@@ -47,7 +47,7 @@ final class ProtoLinker {
 
   private final Imports imports;
   private final Map<String, FileDescriptor> linked = new HashMap<>(WELL_KNOWN);
-  private final Set<String> begun = new HashSet<>();
+  private final Set<String> visitedFiles = new HashSet<>();
 
   /** Finds the file that another one imports. */
   interface Imports {
@@ -59,38 +59,40 @@ final class ProtoLinker {
   }
 
   /**
-   * @throws IllegalArgumentException with one line if a type is unknown
+   * Links a file with its imports, recursively.
+   *
+   * @throws IllegalArgumentException with a one-line message if a type is unknown
    */
   FileDescriptor link(FileDescriptorProto file) {
     FileDescriptor known = linked.get(file.getName());
     if (known != null) {
       return known;
     }
-    if (!begun.add(file.getName())) {
+    if (!visitedFiles.add(file.getName())) {
       throw new IllegalArgumentException(
           file.getName() + " imports itself; remove one import of the cycle");
     }
-    Set<FileDescriptor> found = new LinkedHashSet<>();
+    Set<FileDescriptor> dependencies = new LinkedHashSet<>();
     List<String> missing = new ArrayList<>();
     for (String name : file.getDependencyList()) {
       Optional.ofNullable(WELL_KNOWN.get(name))
           .or(() -> imports.find(name, file).map(this::link))
-          .ifPresentOrElse(found::add, () -> missing.add(name));
+          .ifPresentOrElse(dependencies::add, () -> missing.add(name));
     }
-    // If all imports are public, those that really are need no care.
+    // Treat all imports as public, so that real public imports need no special handling.
     FileDescriptorProto.Builder proto =
         file.toBuilder()
             .clearDependency()
             .clearPublicDependency()
             .clearWeakDependency()
             .clearExtension();
-    found.forEach(
+    dependencies.forEach(
         it -> proto.addPublicDependency(proto.getDependencyCount()).addDependency(it.getName()));
     try {
-      FileDescriptor whole =
-          FileDescriptor.buildFrom(proto.build(), found.toArray(FileDescriptor[]::new));
-      linked.put(file.getName(), whole);
-      return whole;
+      FileDescriptor descriptor =
+          FileDescriptor.buildFrom(proto.build(), dependencies.toArray(FileDescriptor[]::new));
+      linked.put(file.getName(), descriptor);
+      return descriptor;
     } catch (DescriptorValidationException e) {
       throw new IllegalArgumentException(
           file.getName()
@@ -103,7 +105,7 @@ final class ProtoLinker {
     }
   }
 
-  /** All messages so far, which a field of the type {@code Any} may hold. */
+  /** All message types linked so far, which a field of the type {@code Any} may hold. */
   TypeRegistry types() {
     TypeRegistry.Builder all = TypeRegistry.newBuilder();
     linked.values().forEach(file -> all.add(file.getMessageTypes()));

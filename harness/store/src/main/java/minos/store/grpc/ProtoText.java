@@ -42,13 +42,15 @@ final class ProtoText {
   }
 
   /**
+   * Parses the content of a file.
+   *
    * @throws IllegalArgumentException with the line of a mistake
    */
   static FileDescriptorProto parse(String name, String text) {
     ProtoFileElement file;
     try {
-      // Wire knows no editions. Their fields are written as in proto3, and are optional as in
-      // proto2.
+      // Wire does not support editions. Their fields are written as in proto3, and are optional as
+      // in proto2.
       file =
           ProtoParser.Companion.parse(
               Location.get(name), EDITION.matcher(text).replaceFirst("syntax = \"proto3\""));
@@ -91,10 +93,10 @@ final class ProtoText {
     for (TypeElement type : types) {
       if (type instanceof MessageElement message) {
         messages.accept(message(message));
-      } else if (type instanceof EnumElement named) {
+      } else if (type instanceof EnumElement enumType) {
         EnumDescriptorProto.Builder proto =
-            EnumDescriptorProto.newBuilder().setName(named.getName());
-        named
+            EnumDescriptorProto.newBuilder().setName(enumType.getName());
+        enumType
             .getConstants()
             .forEach(it -> proto.addValueBuilder().setName(it.getName()).setNumber(it.getTag()));
         enums.accept(proto.build());

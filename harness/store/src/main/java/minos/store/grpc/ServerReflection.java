@@ -18,10 +18,10 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * Asks a server for the definition of a method. Its protocol has only the four fields below, which
- * spares the generated classes of grpc-services.
+ * Asks a server for the definition of a method. This needs only the four protocol fields below,
+ * which avoids depending on the generated classes of grpc-services.
  */
-record ServerReflection(GrpcConnection server, Map<String, String> headers, Duration patience) {
+record ServerReflection(GrpcConnection server, Map<String, String> headers, Duration timeout) {
   private static final List<String> VERSIONS = List.of("v1", "v1alpha");
   private static final int FILE_BY_FILENAME = 3;
   private static final int FILE_CONTAINING_SYMBOL = 4;
@@ -29,22 +29,24 @@ record ServerReflection(GrpcConnection server, Map<String, String> headers, Dura
   private static final int FILE_DESCRIPTOR_PROTO = 1;
 
   /**
-   * @throws IllegalArgumentException with one line if the server does not know it
+   * Fetches the definition of a method, with its imports.
+   *
+   * @throws IllegalArgumentException with a one-line message if the server does not know the method
    */
   GrpcMethod method(String name) throws IOException {
     Map<String, FileDescriptorProto> files = new LinkedHashMap<>();
-    Deque<FileDescriptorProto> fresh =
-        new ArrayDeque<>(ask(FILE_CONTAINING_SYMBOL, name.substring(0, name.indexOf('/'))));
-    Set<String> asked =
-        fresh.stream()
+    Deque<FileDescriptorProto> pendingFiles =
+        new ArrayDeque<>(fetchFiles(FILE_CONTAINING_SYMBOL, name.substring(0, name.indexOf('/'))));
+    Set<String> requestedNames =
+        pendingFiles.stream()
             .map(FileDescriptorProto::getName)
             .collect(Collectors.toCollection(HashSet::new));
     // Some servers send the imports only on request.
-    for (FileDescriptorProto file = fresh.poll(); file != null; file = fresh.poll()) {
+    for (FileDescriptorProto file = pendingFiles.poll(); file != null; file = pendingFiles.poll()) {
       files.put(file.getName(), file);
       for (String imported : file.getDependencyList()) {
-        if (asked.add(imported)) {
-          fresh.addAll(ask(FILE_BY_FILENAME, imported));
+        if (requestedNames.add(imported)) {
+          pendingFiles.addAll(fetchFiles(FILE_BY_FILENAME, imported));
         }
       }
     }
@@ -61,7 +63,7 @@ record ServerReflection(GrpcConnection server, Map<String, String> headers, Dura
         new ProtoLinker((imported, importer) -> Optional.ofNullable(files.get(imported))));
   }
 
-  private List<FileDescriptorProto> ask(int field, String name) throws IOException {
+  private List<FileDescriptorProto> fetchFiles(int field, String name) throws IOException {
     byte[] request =
         UnknownFieldSet.newBuilder()
             .mergeLengthDelimitedField(field, ByteString.copyFromUtf8(name))
@@ -74,7 +76,7 @@ record ServerReflection(GrpcConnection server, Map<String, String> headers, Dura
               false,
               GrpcConnection.metadata(headers),
               request,
-              patience);
+              timeout);
       if (reply.message().isPresent()) {
         return files(reply.message().get());
       }

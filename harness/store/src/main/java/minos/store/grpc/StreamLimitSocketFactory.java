@@ -23,7 +23,7 @@ final class StreamLimitSocketFactory extends SocketFactory {
   private static final short MAX_CONCURRENT_STREAMS = 3;
 
   /** Reads the first frame of HTTP/2, which has the server's settings. */
-  private static byte[] firstFrame(InputStream in) throws IOException {
+  private static byte[] readPatchedFirstFrame(InputStream in) throws IOException {
     byte[] header = in.readNBytes(HEADER_BYTES);
     if (header.length < HEADER_BYTES || header[3] != SETTINGS_FRAME) {
       return header;
@@ -39,19 +39,22 @@ final class StreamLimitSocketFactory extends SocketFactory {
     return frame.array();
   }
 
-  /** Waits for the first frame only when it is read, since a server may wait for the client's. */
-  private static final class Input extends FilterInputStream {
-    private boolean hasBegun;
+  /**
+   * Waits for the server's first frame only on the first read, since a server may wait for the
+   * client's first frame.
+   */
+  private static final class PatchingInputStream extends FilterInputStream {
+    private boolean hasReadFirstFrame;
 
-    Input(InputStream in) {
+    PatchingInputStream(InputStream in) {
       super(in);
     }
 
     @Override
     public int read(byte[] bytes, int from, int length) throws IOException {
-      if (!hasBegun) {
-        hasBegun = true;
-        in = new SequenceInputStream(new ByteArrayInputStream(firstFrame(in)), in);
+      if (!hasReadFirstFrame) {
+        hasReadFirstFrame = true;
+        in = new SequenceInputStream(new ByteArrayInputStream(readPatchedFirstFrame(in)), in);
       }
       return in.read(bytes, from, length);
     }
@@ -63,7 +66,7 @@ final class StreamLimitSocketFactory extends SocketFactory {
     return new Socket(host, port, local, localPort) {
       @Override
       public InputStream getInputStream() throws IOException {
-        return new Input(super.getInputStream());
+        return new PatchingInputStream(super.getInputStream());
       }
     };
   }

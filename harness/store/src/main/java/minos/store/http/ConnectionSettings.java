@@ -4,11 +4,11 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * How all clients of Minos connect to a store.
+ * How all built-in clients connect to a store.
  *
- * @param timeout for an answer; empty for the usual one of each client
+ * @param timeout how long to wait for an answer; empty for each client's default
  */
 public record ConnectionSettings(Optional<Duration> timeout, Optional<TlsSettings> tls) {
-  public static final ConnectionSettings USUAL =
+  public static final ConnectionSettings DEFAULT =
       new ConnectionSettings(Optional.empty(), Optional.empty());
 }

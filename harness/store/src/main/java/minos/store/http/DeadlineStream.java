@@ -10,12 +10,12 @@ import minos.time.RealTime;
 
 /** Reads a response from a socket, with one time limit for all of it. */
 final class DeadlineStream extends FilterInputStream {
-  private static final long JUST_NANOS = 10_000_000;
+  private static final long RECENT_READ_NANOS = 10_000_000;
 
   private final Socket socket;
   private final RealTime clock = new RealTime();
   private long deadlineNanos;
-  private long readNanos;
+  private long lastReadNanos;
   private boolean isInHeader;
 
   DeadlineStream(Socket socket) throws IOException {
@@ -23,8 +23,8 @@ final class DeadlineStream extends FilterInputStream {
     this.socket = socket;
   }
 
-  void expectHeaderWithin(Duration patience) {
-    deadlineNanos = clock.nanos() + patience.toNanos();
+  void expectHeaderWithin(Duration timeout) {
+    deadlineNanos = clock.nanos() + timeout.toNanos();
     isInHeader = true;
   }
 
@@ -38,11 +38,11 @@ final class DeadlineStream extends FilterInputStream {
   }
 
   boolean hasJustRead() {
-    return clock.nanos() - readNanos < JUST_NANOS;
+    return clock.nanos() - lastReadNanos < RECENT_READ_NANOS;
   }
 
   /** Whether neither data nor the end of the stream arrive; takes a millisecond. */
-  boolean isSilent() {
+  boolean probeForSilence() {
     try {
       socket.setSoTimeout(1);
       int unused = in.read();
@@ -53,13 +53,16 @@ final class DeadlineStream extends FilterInputStream {
   }
 
   /**
-   * @throws EOFException within a header, which the parser would take for a whole one
+   * Reads with the time that is left until the deadline.
+   *
+   * @throws EOFException if the stream ends within a header, which the parser would mistake for a
+   *     complete header
    */
   @Override
   public int read(byte[] bytes, int from, int length) throws IOException {
     socket.setSoTimeout((int) Math.max(1, (deadlineNanos - clock.nanos()) / 1_000_000));
     int count = in.read(bytes, from, length);
-    readNanos = clock.nanos();
+    lastReadNanos = clock.nanos();
     if (count < 0 && isInHeader) {
       throw new EOFException("connection closed without an answer");
     }

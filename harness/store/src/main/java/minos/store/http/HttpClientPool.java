@@ -17,12 +17,12 @@ import java.util.concurrent.ConcurrentLinkedDeque;
  * Sends HTTP/1.1 requests over connections that it keeps open. It never repeats a request. Its
  * methods block; thread-safe.
  *
- * <p>The client of the JDK takes several times the processor time, which the servers under test
- * then lack.
+ * <p>The JDK's client needs several times as much CPU time, at the expense of the servers under
+ * test.
  */
 public final class HttpClientPool implements AutoCloseable {
-  private final Map<String, Deque<HttpServerConnection>> idle = new ConcurrentHashMap<>();
-  private final Set<HttpServerConnection> open = ConcurrentHashMap.newKeySet();
+  private final Map<String, Deque<HttpServerConnection>> idleByServer = new ConcurrentHashMap<>();
+  private final Set<HttpServerConnection> openConnections = ConcurrentHashMap.newKeySet();
   private final Optional<TlsSettings> tls;
   private volatile boolean closed;
 
@@ -31,36 +31,42 @@ public final class HttpClientPool implements AutoCloseable {
   }
 
   /**
-   * @param body empty to send none
+   * An HTTP request.
+   *
+   * @param body empty to send no body
    */
   public record Request(
       String method, URI uri, Map<String, String> headers, Optional<String> body) {}
 
   /**
-   * @param isFramed whether it stated its length, so that it cannot have been cut off
-   * @param location its header of that name
+   * An HTTP response.
+   *
+   * @param isFramed whether the response stated its length, so that it cannot have been cut off
+   * @param location the {@code Location} header
    */
   public record Response(int status, String text, boolean isFramed, Optional<String> location) {}
 
   /**
+   * Sends a request and waits for the whole response.
+   *
    * @throws ConnectException if the request was not sent
    * @throws SocketTimeoutException if the whole response did not arrive in time
    * @throws minos.cluster.UnreadableAnswerException if the response is too large
    */
-  public Response send(Request request, Duration patience) throws IOException {
-    Deque<HttpServerConnection> ofServer =
-        idle.computeIfAbsent(
+  public Response send(Request request, Duration timeout) throws IOException {
+    Deque<HttpServerConnection> idleConnections =
+        idleByServer.computeIfAbsent(
             request.uri().getScheme() + request.uri().getRawAuthority(),
             any -> new ConcurrentLinkedDeque<>());
-    HttpServerConnection connection = take(ofServer, request.uri());
+    HttpServerConnection connection = acquireConnection(idleConnections, request.uri());
     boolean isReusable = false;
     try {
-      Response response = connection.exchange(request, patience);
+      Response response = connection.exchange(request, timeout);
       isReusable = connection.isReusable() && !closed;
       return response;
     } finally {
       if (isReusable) {
-        ofServer.addFirst(connection);
+        idleConnections.addFirst(connection);
       } else {
         close(connection);
       }
@@ -70,31 +76,33 @@ public final class HttpClientPool implements AutoCloseable {
   /**
    * Sends a request whose response goes on until the caller closes it, on a connection of its own.
    */
-  public InputStream stream(Request request, Duration patience) throws IOException {
+  public InputStream stream(Request request, Duration timeout) throws IOException {
     HttpServerConnection connection = HttpServerConnection.open(request.uri(), tls);
     try {
-      return connection.stream(request, patience);
+      return connection.stream(request, timeout);
     } catch (IOException e) {
       connection.close();
       throw e;
     }
   }
 
-  private HttpServerConnection take(Deque<HttpServerConnection> ofServer, URI uri)
-      throws ConnectException {
-    for (HttpServerConnection used = ofServer.poll(); used != null; used = ofServer.poll()) {
-      if (used.isStillOpen()) {
-        return used;
+  private HttpServerConnection acquireConnection(
+      Deque<HttpServerConnection> idleConnections, URI uri) throws ConnectException {
+    for (HttpServerConnection pooled = idleConnections.poll();
+        pooled != null;
+        pooled = idleConnections.poll()) {
+      if (pooled.isStillOpen()) {
+        return pooled;
       }
-      close(used);
+      close(pooled);
     }
     HttpServerConnection fresh = HttpServerConnection.open(uri, tls);
-    open.add(fresh);
+    openConnections.add(fresh);
     return fresh;
   }
 
   private void close(HttpServerConnection connection) {
-    open.remove(connection);
+    openConnections.remove(connection);
     connection.close();
   }
 
@@ -102,6 +110,6 @@ public final class HttpClientPool implements AutoCloseable {
   @Override
   public void close() {
     closed = true;
-    open.forEach(this::close);
+    openConnections.forEach(this::close);
   }
 }

@@ -32,23 +32,25 @@ import org.apache.hc.core5.io.Closer;
 
 /** One connection to a server, for one request at a time. */
 final class HttpServerConnection implements AutoCloseable {
-  private static final int CONNECT_MILLIS = 500;
-  private static final int HANDSHAKE_MILLIS = 2_000;
+  private static final int CONNECT_TIMEOUT_MILLIS = 500;
+  private static final int HANDSHAKE_TIMEOUT_MILLIS = 2_000;
   private static final int HEADER_LINE_MAX = 1 << 16;
   private static final int HEADERS_MAX = 1_000;
   private static final HttpRequestExecutor EXECUTOR = new HttpRequestExecutor();
 
-  private final Socket plain;
+  private final Socket tcpSocket;
   private final DeadlineStream in;
   private final DefaultBHttpClientConnection http;
 
   private boolean isReusable;
 
   /**
-   * @param socket the plain one, or TLS over it
+   * Wraps a connected socket.
+   *
+   * @param socket the TCP socket itself, or a TLS socket on top of it
    */
-  private HttpServerConnection(Socket plain, Socket socket) throws IOException {
-    this.plain = plain;
+  private HttpServerConnection(Socket tcpSocket, Socket socket) throws IOException {
+    this.tcpSocket = tcpSocket;
     this.in = new DeadlineStream(socket);
     this.http =
         new DefaultBHttpClientConnection(
@@ -71,20 +73,22 @@ final class HttpServerConnection implements AutoCloseable {
   }
 
   /**
-   * @throws ConnectException whatever went wrong, since no request was sent
+   * Connects to the server of a URI.
+   *
+   * @throws ConnectException for any failure, since no request was sent
    */
   static HttpServerConnection open(URI uri, Optional<TlsSettings> tls) throws ConnectException {
     boolean isSecure = uri.getScheme().equals("https");
     int port = uri.getPort() >= 0 ? uri.getPort() : isSecure ? 443 : 80;
-    Socket plain = new Socket();
+    Socket tcpSocket = new Socket();
     try {
-      plain.setTcpNoDelay(true);
-      plain.connect(new InetSocketAddress(uri.getHost(), port), CONNECT_MILLIS);
-      plain.setSoTimeout(HANDSHAKE_MILLIS);
+      tcpSocket.setTcpNoDelay(true);
+      tcpSocket.connect(new InetSocketAddress(uri.getHost(), port), CONNECT_TIMEOUT_MILLIS);
+      tcpSocket.setSoTimeout(HANDSHAKE_TIMEOUT_MILLIS);
       return new HttpServerConnection(
-          plain, isSecure ? TlsSettings.secure(tls, plain, uri.getHost()) : plain);
+          tcpSocket, isSecure ? TlsSettings.handshake(tls, tcpSocket, uri.getHost()) : tcpSocket);
     } catch (IOException e) {
-      Closer.closeQuietly(plain);
+      Closer.closeQuietly(tcpSocket);
       throw (ConnectException)
           new ConnectException(
                   e instanceof ConnectException
@@ -94,9 +98,9 @@ final class HttpServerConnection implements AutoCloseable {
     }
   }
 
-  Response exchange(Request request, Duration patience) throws IOException {
+  Response exchange(Request request, Duration timeout) throws IOException {
     isReusable = false;
-    in.expectHeaderWithin(patience);
+    in.expectHeaderWithin(timeout);
     ClassicHttpRequest sent = encoded(request);
     HttpCoreContext context = HttpCoreContext.create();
     try {
@@ -116,8 +120,8 @@ final class HttpServerConnection implements AutoCloseable {
   }
 
   /** Returns the body of a response that never ends; closing it closes the connection. */
-  InputStream stream(Request request, Duration patience) throws IOException {
-    in.expectHeaderWithin(patience);
+  InputStream stream(Request request, Duration timeout) throws IOException {
+    in.expectHeaderWithin(timeout);
     try {
       ClassicHttpResponse response =
           EXECUTOR.execute(encoded(request), http, HttpCoreContext.create());
@@ -155,18 +159,21 @@ final class HttpServerConnection implements AutoCloseable {
     return encoded;
   }
 
-  /** Whether the latest response has left it ready for another request. */
+  /** Whether the connection can take another request after the latest response. */
   boolean isReusable() {
     return isReusable;
   }
 
-  /** A change that is sent to a server that has been killed since would have an unknown outcome. */
+  /**
+   * Whether the server has not closed the connection. A change sent to a server that was killed
+   * meanwhile would have an unknown outcome.
+   */
   boolean isStillOpen() {
-    return in.hasJustRead() || in.isSilent();
+    return in.hasJustRead() || in.probeForSilence();
   }
 
   @Override
   public void close() {
-    Closer.closeQuietly(plain);
+    Closer.closeQuietly(tcpSocket);
   }
 }

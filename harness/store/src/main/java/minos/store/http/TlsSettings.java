@@ -28,13 +28,13 @@ import javax.net.ssl.TrustManagerFactory;
 /**
  * The certificates for connections to a store.
  *
- * @param ca file with the certificates that those of the servers must lead to
- * @param hasCertificate whether clients show one themselves
- * @param serverName that the certificates of servers must have; empty for any, since addresses
- *     differ from run to run
+ * @param ca the file with the CA certificates that server certificates must chain to
+ * @param hasClientCertificate whether clients present a certificate
+ * @param serverName the name that server certificates must contain; empty for any name, since
+ *     addresses differ from run to run
  */
 public record TlsSettings(
-    SSLContext context, Path ca, boolean hasCertificate, Optional<String> serverName) {
+    SSLContext context, Path ca, boolean hasClientCertificate, Optional<String> serverName) {
   private static final Pattern KEY = Pattern.compile("-----BEGIN PRIVATE KEY-----([^-]+)-----END");
   private static final char[] NO_PASSWORD = {};
 
@@ -42,7 +42,10 @@ public record TlsSettings(
   public record Identity(Path certificate, Path key) {}
 
   /**
-   * @throws GeneralSecurityException with one clear line if a file does not have what it should
+   * Reads the settings from PEM files.
+   *
+   * @throws GeneralSecurityException with a one-line message if a file lacks the expected
+   *     certificate or key
    */
   public static TlsSettings read(Path ca, Optional<Identity> client, Optional<String> serverName)
       throws IOException, GeneralSecurityException {
@@ -96,9 +99,9 @@ public record TlsSettings(
   /**
    * Performs the handshake on a connection.
    *
-   * @param settings empty for the certificates of this machine, and the name of the host
+   * @param settings empty to use this machine's trusted certificates and verify the host name
    */
-  public static Socket secure(Optional<TlsSettings> settings, Socket plain, String host)
+  public static Socket handshake(Optional<TlsSettings> settings, Socket plain, String host)
       throws IOException {
     SSLSocketFactory factory =
         settings

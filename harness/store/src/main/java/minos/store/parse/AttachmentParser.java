@@ -15,20 +15,22 @@ final class AttachmentParser {
 
   private static final Pattern ADDRESS =
       Pattern.compile("([A-Za-z0-9][A-Za-z0-9._-]*|\\[[0-9a-fA-F:]+\\]):(\\d{1,5})");
-  private static final List<String> FOR_STARTING =
+  private static final List<String> SERVER_START_KEYS =
       List.of("command", "image", "build", "versions", "count", "compose", "joins");
   private static final int PORT_MAX = 65_535;
 
   private AttachmentParser() {}
 
   /**
-   * @param ports of the servers; an address gives the number of the first
+   * Returns the attachment; empty if the key is missing.
+   *
+   * @param ports the ports of the servers; an address supplies the number of the first port
    */
   static Optional<Attachment> parse(YamlFields keys, List<ServerPort> ports) {
     if (!keys.has(KEY)) {
       return Optional.empty();
     }
-    for (String key : FOR_STARTING) {
+    for (String key : SERVER_START_KEYS) {
       if (keys.has(key)) {
         throw keys.error(
             key,
@@ -36,20 +38,20 @@ final class AttachmentParser {
       }
     }
     boolean arePods = keys.hasMapping(KEY);
-    Optional<ServerPort> unknown =
+    Optional<ServerPort> portWithoutNumber =
         ports.stream().skip(arePods ? 0 : 1).filter(port -> port.number().isEmpty()).findFirst();
-    if (unknown.isPresent()) {
+    if (portWithoutNumber.isPresent()) {
       throw keys.error(
           KEY,
           "needs the number of the port %s; write 'ports: [{%1$s: 2379}]'"
-              .formatted(unknown.get().name()));
+              .formatted(portWithoutNumber.get().name()));
     }
-    return Optional.of(arePods ? pods(keys.firstPart(KEY)) : addresses(keys));
+    return Optional.of(arePods ? pods(keys.firstSection(KEY)) : addresses(keys));
   }
 
   private static Attachment addresses(YamlFields keys) {
     List<Attachment.Address> all = new ArrayList<>();
-    for (String text : keys.texts(KEY)) {
+    for (String text : keys.strings(KEY)) {
       Matcher parts = ADDRESS.matcher(text);
       if (!parts.matches() || Integer.parseInt(parts.group(2)) > PORT_MAX) {
         throw keys.error(KEY, "has '" + text + "'; use a host and a port, such as db1:2379");
@@ -64,12 +66,12 @@ final class AttachmentParser {
     return new Attachment.Addresses(all);
   }
 
-  private static Attachment pods(YamlFields part) {
-    part.requireKnownKeys("selector", "namespace", "pods");
-    String selector = part.required("selector", "app=etcd");
-    String count = part.required("pods", "3");
-    part.matching("pods", "[1-9]\\d?", "use the number of pods that the selector matches");
+  private static Attachment pods(YamlFields section) {
+    section.requireKnownKeys("selector", "namespace", "pods");
+    String selector = section.required("selector", "app=etcd");
+    String count = section.required("pods", "3");
+    section.matching("pods", "[1-9]\\d?", "use the number of pods that the selector matches");
     return new Attachment.SelectedPods(
-        part.text("namespace").orElse(""), selector, Integer.parseInt(count));
+        section.string("namespace").orElse(""), selector, Integer.parseInt(count));
   }
 }

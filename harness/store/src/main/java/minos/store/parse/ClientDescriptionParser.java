@@ -37,9 +37,10 @@ import minos.yaml.YamlFields;
  * Parses how operations reach a store: requests, the command of a client program, or a protocol for
  * which Minos has a client, such as {@code {redis: "{address}:{client}"}}.
  *
- * @param places of the servers that clients talk to
+ * @param placeholders the placeholders of the servers that clients talk to
  */
-record ClientDescriptionParser(YamlFields root, DescriptionContext context, Placeholders places) {
+record ClientDescriptionParser(
+    YamlFields root, DescriptionContext context, Placeholders placeholders) {
   static final String OPERATIONS = "operations";
 
   private static final String CLIENT = "client";
@@ -60,46 +61,46 @@ record ClientDescriptionParser(YamlFields root, DescriptionContext context, Plac
     ConnectionSettings connection = new ConnectionSettings(timeout(), tls());
     Optional<String> obstacle =
         driver.flatMap(it ->
-            connection.tls().flatMap(tls -> it.protocol().tlsObstacle(it.address().text(), tls)));
+            connection.tls().flatMap(tls -> it.protocol().tlsProblem(it.address().text(), tls)));
     if (obstacle.isPresent()) {
       throw root.error(TLS, obstacle.get());
     }
     return new StoreClients(
-        calls(),
+        requests(),
         program,
         driver,
         connection,
         workloads(),
-        context.requests().question(root, STATE, places.ofServer("key")));
+        context.requestParser().statusRequest(root, STATE, placeholders.ofServer("key")));
   }
 
-  private Map<String, RequestDescription> calls() {
-    Map<String, RequestDescription> calls = new LinkedHashMap<>();
-    addCalls(root, StoreOperations.TOP_LEVEL, calls);
+  private Map<String, RequestDescription> requests() {
+    Map<String, RequestDescription> requests = new LinkedHashMap<>();
+    addRequests(root, StoreOperations.TOP_LEVEL, requests);
     if (root.hasMapping(OPERATIONS)) {
-      addCalls(root.part(OPERATIONS), root.part(OPERATIONS).keys(), calls);
+      addRequests(root.section(OPERATIONS), root.section(OPERATIONS).keys(), requests);
     }
-    return calls;
+    return requests;
   }
 
-  private void addCalls(
-      YamlFields part, Collection<String> names, Map<String, RequestDescription> calls) {
+  private void addRequests(
+      YamlFields section, Collection<String> names, Map<String, RequestDescription> requests) {
     for (String name : names) {
       Optional<RequestDescription> call =
-          context.requests().operation(part, name, places.ofServer());
+          context.requestParser().operation(section, name, placeholders.ofServer());
       if (call.isPresent() && root.has(CLIENT)) {
-        throw part.error(
+        throw section.error(
             name, "and 'client' cannot be combined; the client carries out all operations");
       }
-      if (call.isPresent() && calls.put(name, call.get()) != null) {
-        throw part.error(name, "has a request at the top level, too; keep one");
+      if (call.isPresent() && requests.put(name, call.get()) != null) {
+        throw section.error(name, "has a request at the top level, too; keep one");
       }
     }
   }
 
   /** Returns the client program; empty if the file has none. */
   private Optional<ClientProgramDescription> program() {
-    Optional<String> command = root.text(CLIENT);
+    Optional<String> command = root.string(CLIENT);
     Set<String> operations = operations();
     if (command.isEmpty()) {
       if (!operations.isEmpty()) {
@@ -116,7 +117,7 @@ record ClientDescriptionParser(YamlFields root, DescriptionContext context, Plac
         new ClientProgramDescription(
             root.place(CLIENT),
             context.folder(),
-            Placeholders.words(root, CLIENT, command.get(), places.ofCommand(false)),
+            Placeholders.parseCommand(root, CLIENT, command.get(), placeholders.ofCommand(false)),
             operations));
   }
 
@@ -125,35 +126,36 @@ record ClientDescriptionParser(YamlFields root, DescriptionContext context, Plac
     if (!root.hasMapping(CLIENT)) {
       return Optional.empty();
     }
-    YamlFields part = root.firstPart(CLIENT);
+    YamlFields section = root.firstSection(CLIENT);
     List<String> known = new ArrayList<>(StoreProtocol.labels());
     known.addAll(List.of(USER, PASSWORD));
-    part.requireKnownKeys(known);
-    List<String> named = StoreProtocol.labels().stream().filter(label -> part.has(label)).toList();
-    if (named.size() != 1) {
+    section.requireKnownKeys(known);
+    List<String> protocolNames =
+        StoreProtocol.labels().stream().filter(label -> section.has(label)).toList();
+    if (protocolNames.size() != 1) {
       throw root.error(
           CLIENT,
           "needs exactly one of these protocols: " + String.join(", ", StoreProtocol.labels()));
     }
-    StoreProtocol protocol = StoreProtocol.named(named.getFirst()).orElseThrow();
+    StoreProtocol protocol = StoreProtocol.named(protocolNames.getFirst()).orElseThrow();
     TextTemplate address =
-        Placeholders.checked(
-            part,
+        Placeholders.validatedTemplate(
+            section,
             protocol.label(),
-            part.required(protocol.label(), protocol.example()),
-            places.ofCommand(false));
+            section.required(protocol.label(), protocol.exampleAddress()),
+            placeholders.ofCommand(false));
     return Optional.of(
         new BuiltInClientDescription(
             root.place(CLIENT),
             protocol,
             address,
-            Placeholders.withEnvironment(part, USER, part.text(USER).orElse("")),
-            Placeholders.withEnvironment(part, PASSWORD, part.text(PASSWORD).orElse("")),
+            Placeholders.withEnvironment(section, USER, section.string(USER).orElse("")),
+            Placeholders.withEnvironment(section, PASSWORD, section.string(PASSWORD).orElse("")),
             operations()));
   }
 
   private Set<String> operations() {
-    return root.hasMapping(OPERATIONS) ? Set.of() : new LinkedHashSet<>(root.texts(OPERATIONS));
+    return root.hasMapping(OPERATIONS) ? Set.of() : new LinkedHashSet<>(root.strings(OPERATIONS));
   }
 
   private Optional<Duration> timeout() {
@@ -171,14 +173,14 @@ record ClientDescriptionParser(YamlFields root, DescriptionContext context, Plac
     if (!root.has(TLS)) {
       return Optional.empty();
     }
-    YamlFields part = root.part(TLS);
-    part.requireKnownKeys("ca", "cert", "key", "server-name");
+    YamlFields section = root.section(TLS);
+    section.requireKnownKeys("ca", "cert", "key", "server-name");
     Optional<TlsSettings.Identity> client =
-        !part.has("cert") && !part.has("key")
+        !section.has("cert") && !section.has("key")
             ? Optional.empty()
-            : Optional.of(new TlsSettings.Identity(file(part, "cert"), file(part, "key")));
-    Path ca = file(part, "ca");
-    Optional<String> serverName = part.text("server-name");
+            : Optional.of(new TlsSettings.Identity(file(section, "cert"), file(section, "key")));
+    Path ca = file(section, "ca");
+    Optional<String> serverName = section.string("server-name");
     try {
       return Optional.of(TlsSettings.read(ca, client, serverName));
     } catch (IOException | GeneralSecurityException | IllegalArgumentException e) {
@@ -186,52 +188,53 @@ record ClientDescriptionParser(YamlFields root, DescriptionContext context, Plac
     }
   }
 
-  private Path file(YamlFields part, String key) {
-    String name = part.required(key, "certs/" + key + ".pem");
-    Path file = context.folder().resolve(Placeholders.withEnvironment(part, key, name));
+  private Path file(YamlFields section, String key) {
+    String name = section.required(key, "certs/" + key + ".pem");
+    Path file = context.folder().resolve(Placeholders.withEnvironment(section, key, name));
     if (!Files.isRegularFile(file)) {
-      throw part.error(key, "is '" + name + "', which cannot be read");
+      throw section.error(key, "is '" + name + "', which cannot be read");
     }
     return file;
   }
 
   private List<Workload> workloads() {
     List<Workload> workloads = new ArrayList<>();
-    for (YamlFields all : root.parts(WORKLOADS)) {
-      for (String name : all.keys()) {
+    for (YamlFields workloadsSection : root.sections(WORKLOADS)) {
+      for (String name : workloadsSection.keys()) {
         if (!name.matches("[a-z][a-z0-9-]*")
             || StoreWorkloads.isInstalled(name)
-            || StoreOperations.OBJECTS.contains(name)) {
-          throw all.error(
+            || StoreOperations.BUILT_IN_OBJECTS.contains(name)) {
+          throw workloadsSection.error(
               name,
               "is not a name of lowercase letters that Minos does not use itself; choose another"
                   + " one");
         }
-        YamlFields part = all.part(name);
-        part.requireKnownKeys(GENERATOR, MODEL, CHECKER);
-        if (part.has(MODEL) == part.has(CHECKER)) {
-          throw all.error(name, "needs either 'model' or 'checker'");
+        YamlFields section = workloadsSection.section(name);
+        section.requireKnownKeys(GENERATOR, MODEL, CHECKER);
+        if (section.has(MODEL) == section.has(CHECKER)) {
+          throw workloadsSection.error(name, "needs either 'model' or 'checker'");
         }
         workloads.add(
             new ProgramWorkload(
                 name,
-                program(part, GENERATOR),
-                part.has(MODEL)
-                    ? new Linearizability(new ProgramModel(name, program(part, MODEL)))
-                    : new ProgramChecker(name, program(part, CHECKER))));
+                program(section, GENERATOR),
+                section.has(MODEL)
+                    ? new Linearizability(new ProgramModel(name, program(section, MODEL)))
+                    : new ProgramChecker(name, program(section, CHECKER))));
       }
     }
     return workloads;
   }
 
-  private UserProgram program(YamlFields part, String key) {
+  private UserProgram program(YamlFields section, String key) {
     List<String> words =
-        Placeholders.words(part, key, part.required(key, "python3 " + key + ".py"), List.of())
+        Placeholders.parseCommand(
+                section, key, section.required(key, "python3 " + key + ".py"), List.of())
             .stream()
             .map(word -> word.fill(Map.of()))
             .toList();
     return new UserProgram(
-        part.place(key) + ": the " + key,
+        section.place(key) + ": the " + key,
         StoreCommandFactory.of(words, context.folder(), Map.of()));
   }
 }

@@ -50,17 +50,17 @@ record ComposeSelectionParser(Optional<ComposeFile> compose, List<String> profil
             .distinct()
             .toList();
     return new ComposeSelectionParser(
-        Optional.of(file), StoreDescriptionParser.names(root, PROFILES, "profile", known));
+        Optional.of(file), StoreDescriptionParser.validatedNames(root, PROFILES, "profile", known));
   }
 
   /**
-   * The services of a role: those in {@code nodes}, or else the one with its name.
+   * The services of a role: those listed in {@code nodes}, or else the service named like the role.
    *
    * @param role empty in a description without roles, where the largest group of services is the
    *     default
    */
   List<ComposeService> services(YamlFields keys, String role) {
-    List<String> names = keys.texts(NODES);
+    List<String> names = keys.strings(NODES);
     if (compose.isEmpty()) {
       if (!names.isEmpty()) {
         throw keys.error(
@@ -104,44 +104,44 @@ record ComposeSelectionParser(Optional<ComposeFile> compose, List<String> profil
   }
 
   /**
-   * One service for each node: as many as the file has replicas, or as wanted. A single service can
-   * have any number.
+   * Returns one service instance per node: the requested number, or else the replicas in the file.
+   * Only a single service can be scaled to any number.
    *
-   * @return fewer than wanted if the file has no more
+   * @return fewer than requested if the file has no more replicas
    */
-  List<ComposeService> instances(List<ComposeService> services, OptionalInt wanted) {
+  List<ComposeService> instances(List<ComposeService> services, OptionalInt requestedCount) {
     String project = compose.map(ComposeFile::project).orElse("");
     return services.stream()
         .flatMap(it ->
             it
                 .instances(
                     services.size() == 1
-                        ? wanted.orElse(it.start().replicas())
+                        ? requestedCount.orElse(it.start().replicas())
                         : it.start().replicas(),
                     project)
                 .stream())
-        .limit(wanted.orElse(Integer.MAX_VALUE))
+        .limit(requestedCount.orElse(Integer.MAX_VALUE))
         .toList();
   }
 
   /** The names of the services that Compose would start besides these. */
-  List<String> others(Collection<ComposeService> chosen) {
+  List<String> unselectedServices(Collection<ComposeService> chosen) {
     Set<String> names = chosen.stream().map(ComposeService::name).collect(Collectors.toSet());
     return compose.stream()
-        .flatMap(file -> file.started(profiles).stream())
+        .flatMap(file -> file.startedServices(profiles).stream())
         .map(ComposeService::name)
         .filter(name -> !names.contains(name))
         .toList();
   }
 
-  /** Names what a run with these services leaves out of the file. */
+  /** Lists the parts of the compose file that a run with these services does not use. */
   List<NotTested> leftOut(List<ComposeService> started) {
     if (compose.isEmpty()) {
       return List.of();
     }
     String file = compose.get().file();
     List<NotTested> entries = new ArrayList<>();
-    for (String service : others(started)) {
+    for (String service : unselectedServices(started)) {
       String why = "in " + file + ", but not started";
       entries.add(notTested("the service " + service, why, "with 'roles', all are started"));
     }

@@ -5,16 +5,22 @@ import java.nio.file.Path;
 /**
  * What all parts of a store description share.
  *
- * @param store its name
- * @param folder of the file, in which commands run
+ * @param storeName the name of the store
+ * @param folder the folder of the description, in which commands run
  */
 record DescriptionContext(
-    String store, Path folder, DescriptionVariables variables, RequestDescriptionParser requests) {
+    String storeName,
+    Path folder,
+    DescriptionVariables variables,
+    RequestDescriptionParser requestParser) {
 
-  /** The path of a file that the description names, as short as the working directory allows. */
+  /**
+   * The path of a file that the description names, relative to the working directory if it lies
+   * below it.
+   */
   Path file(String name) {
     Path file = folder.resolve(name);
-    Path here = Path.of("").toAbsolutePath();
-    return file.startsWith(here) ? here.relativize(file) : file;
+    Path workingFolder = Path.of("").toAbsolutePath();
+    return file.startsWith(workingFolder) ? workingFolder.relativize(file) : file;
   }
 }

@@ -16,43 +16,46 @@ import minos.yaml.YamlNode;
 /**
  * The variables of a store description, such as {@code variables: {sync: [always, never]}}.
  *
- * @param values the chosen one of each
- * @param varied all values of those that are marked as in {@code cache: {vary: [64, 1]}}
+ * @param values the chosen value of each variable
+ * @param variedVariables all values of each variable that is marked as in {@code cache: {vary: [64,
+ *     1]}}
  */
-record DescriptionVariables(Map<String, String> values, Map<String, List<String>> varied) {
+record DescriptionVariables(Map<String, String> values, Map<String, List<String>> variedVariables) {
   static final String KEY = "variables";
 
   private static final String VARY = "vary";
-  private static final Pattern USE = Pattern.compile("(?<!\\$)\\{var\\.([\\w-]+)\\}");
+  private static final Pattern REFERENCE = Pattern.compile("(?<!\\$)\\{var\\.([\\w-]+)\\}");
 
   /**
-   * @param chosen values that replace the first ones
-   * @throws IllegalArgumentException if one of these does not exist
+   * Parses the variables; each defaults to its first value.
+   *
+   * @param overrides values that override the defaults
+   * @throws IllegalArgumentException if a chosen variable or value does not exist
    */
-  static DescriptionVariables parse(YamlFields root, Map<String, String> chosen) {
+  static DescriptionVariables parse(YamlFields root, Map<String, String> overrides) {
     Map<String, String> values = new LinkedHashMap<>();
-    Map<String, List<String>> varied = new TreeMap<>();
-    for (YamlFields part : root.parts(KEY)) {
-      for (String name : part.keys()) {
+    Map<String, List<String>> variedVariables = new TreeMap<>();
+    for (YamlFields section : root.sections(KEY)) {
+      for (String name : section.keys()) {
         if (!name.matches("[A-Za-z][\\w-]*")) {
-          throw part.error(name, "is not a name of letters, digits, - and _");
+          throw section.error(name, "is not a name of letters, digits, - and _");
         }
         List<String> possible =
-            part.hasMapping(name) ? valuesToVary(part.part(name)) : part.texts(name);
-        if (part.hasMapping(name)) {
-          varied.put(name, possible);
+            section.hasMapping(name) ? valuesToVary(section.section(name)) : section.strings(name);
+        if (section.hasMapping(name)) {
+          variedVariables.put(name, possible);
         }
-        String value = chosen.getOrDefault(name, possible.getFirst());
-        if (part.node(name).orElseThrow() instanceof YamlNode.Sequence
+        String value = overrides.getOrDefault(name, possible.getFirst());
+        if (section.node(name).orElseThrow() instanceof YamlNode.Sequence
             && !possible.contains(value)) {
           throw new IllegalArgumentException(
               "--var %s=%s: %s allows %s"
-                  .formatted(name, value, part.place(name), String.join(", ", possible)));
+                  .formatted(name, value, section.place(name), String.join(", ", possible)));
         }
         values.put(name, value);
       }
     }
-    for (String name : chosen.keySet()) {
+    for (String name : overrides.keySet()) {
       if (!values.containsKey(name)) {
         throw new IllegalArgumentException(
             "--var: %s: %s"
@@ -61,7 +64,7 @@ record DescriptionVariables(Map<String, String> values, Map<String, List<String>
                     ClosestMatch.unknownMessage("variable", name, values.keySet())));
       }
     }
-    return new DescriptionVariables(values, varied);
+    return new DescriptionVariables(values, variedVariables);
   }
 
   private static List<String> valuesToVary(YamlFields variable) {
@@ -73,7 +76,10 @@ record DescriptionVariables(Map<String, String> values, Map<String, List<String>
         VARY, "[^,\"]*", "--var cannot repeat a comma or a quote; use another value");
   }
 
-  /** The same for a compose file: {@code min-replicas} is {@code MIN_REPLICAS}. */
+  /**
+   * The values as environment variables for a compose file: {@code min-replicas} becomes {@code
+   * MIN_REPLICAS}.
+   */
   Map<String, String> environment() {
     return values.entrySet().stream()
         .collect(
@@ -102,16 +108,18 @@ record DescriptionVariables(Map<String, String> values, Map<String, List<String>
   }
 
   String fill(String file, int line, String text) {
-    Matcher use = USE.matcher(text);
+    Matcher reference = REFERENCE.matcher(text);
     StringBuilder filled = new StringBuilder();
-    while (use.find()) {
-      String value = values.get(use.group(1));
+    while (reference.find()) {
+      String value = values.get(reference.group(1));
       if (value == null) {
         throw new MalformedYamlException(
-            file, line, ClosestMatch.unknownMessage("variable", use.group(1), values.keySet()));
+            file,
+            line,
+            ClosestMatch.unknownMessage("variable", reference.group(1), values.keySet()));
       }
-      use.appendReplacement(filled, Matcher.quoteReplacement(value));
+      reference.appendReplacement(filled, Matcher.quoteReplacement(value));
     }
-    return use.appendTail(filled).toString();
+    return reference.appendTail(filled).toString();
   }
 }

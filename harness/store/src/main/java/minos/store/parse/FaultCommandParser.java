@@ -15,7 +15,7 @@ import minos.yaml.YamlNode;
  * Parses the faults that a store description defines; each is a command, or a mapping with several
  * keys.
  */
-record FaultCommandParser(YamlFields root, List<String> places) {
+record FaultCommandParser(YamlFields root, List<String> knownPlaceholders) {
   static final String KEY = "faults";
 
   private static final String COMMAND = "command";
@@ -26,29 +26,29 @@ record FaultCommandParser(YamlFields root, List<String> places) {
     if (!root.has(KEY)) {
       return faults;
     }
-    YamlFields part = root.part(KEY);
-    for (String name : part.keys()) {
+    YamlFields section = root.section(KEY);
+    for (String name : section.keys()) {
       Optional<String> invalid = CustomFaultType.whyInvalid(name);
       if (invalid.isPresent()) {
-        throw part.error(name, invalid.get() + "; use another name for this fault");
+        throw section.error(name, invalid.get() + "; use another name for this fault");
       }
-      faults.put(name, fault(part, name));
+      faults.put(name, fault(section, name));
     }
     return faults;
   }
 
-  private FaultCommand fault(YamlFields part, String name) {
-    if (part.node(name).orElseThrow() instanceof YamlNode.Scalar) {
-      TextTemplate command = Placeholders.template(part, name, places).orElseThrow();
+  private FaultCommand fault(YamlFields section, String name) {
+    if (section.node(name).orElseThrow() instanceof YamlNode.Scalar) {
+      TextTemplate command = Placeholders.template(section, name, knownPlaceholders).orElseThrow();
       return new FaultCommand(command, Optional.empty(), Optional.empty(), false);
     }
-    YamlFields keys = part.part(name);
+    YamlFields keys = section.section(name);
     keys.requireKnownKeys(COMMAND, "proof", "heal", "crashes");
     String unused = keys.required(COMMAND, "./ctl " + name + " {id}");
     return new FaultCommand(
-        Placeholders.template(keys, COMMAND, places).orElseThrow(),
-        Placeholders.template(keys, "proof", places),
-        Placeholders.template(keys, "heal", places),
+        Placeholders.template(keys, COMMAND, knownPlaceholders).orElseThrow(),
+        Placeholders.template(keys, "proof", knownPlaceholders),
+        Placeholders.template(keys, "heal", knownPlaceholders),
         keys.flag("crashes"));
   }
 }

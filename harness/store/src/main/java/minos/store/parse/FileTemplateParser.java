@@ -14,51 +14,53 @@ import minos.yaml.MalformedYamlException;
 import minos.yaml.YamlFields;
 
 /**
- * Parses {@code templates}: the name of each file that a server gets, with the file that it is made
- * from, or its lines.
+ * Parses {@code templates}: the name of each file that a server gets, with its source file or its
+ * inline content.
  */
-record FileTemplateParser(DescriptionContext context, List<String> known) {
+record FileTemplateParser(DescriptionContext context, List<String> knownPlaceholders) {
   static final String KEY = "templates";
 
   private static final long BYTES_MAX = 1 << 20;
 
   /**
+   * Parses the templates of a role.
+   *
    * @param hasImage whether the servers may run in containers, where files may be anywhere
    */
   List<FileTemplate> parse(YamlFields role, boolean hasImage) {
     List<FileTemplate> templates = new ArrayList<>();
-    for (YamlFields part : role.parts(KEY)) {
-      for (String target : part.keys()) {
+    for (YamlFields section : role.sections(KEY)) {
+      for (String target : section.keys()) {
         if (!target.matches("/?[\\w.@-]+(/[\\w.@-]+)*")
             || target.matches("(.*/)?\\.\\.?(/.*)?")
             || (target.startsWith("/") && !hasImage)) {
-          throw part.error(
+          throw section.error(
               target,
               "is not the name of a file in {data}, such as store.conf; only containers can have"
                   + " files elsewhere");
         }
-        templates.add(new FileTemplate(target, text(part, target)));
+        templates.add(new FileTemplate(target, text(section, target)));
       }
     }
     return templates;
   }
 
-  private String text(YamlFields part, String target) {
-    String source = part.required(target, "store.conf.in");
+  private String text(YamlFields section, String target) {
+    String source = section.required(target, "store.conf.in");
     if (source.contains("\n")
         || (!source.matches("[\\w./@~-]+") && !Files.exists(context.file(source)))) {
-      return checked(
-          part.file(), part.line(target) + (source.contains("\n") ? 1 : 0), source + "\n");
+      return fillAndValidate(
+          section.file(), section.line(target) + (source.contains("\n") ? 1 : 0), source + "\n");
     }
     Path file = context.file(source);
     try {
       if (Files.size(file) > BYTES_MAX) {
-        throw part.error(target, "is made from '" + source + "', which has more than 1 MB");
+        throw section.error(target, "is made from '" + source + "', which has more than 1 MB");
       }
-      return checked(file.toString(), 1, TextFiles.read(file));
+      return fillAndValidate(file.toString(), 1, TextFiles.read(file));
 
     } catch (IOException e) {
-      throw part.error(
+      throw section.error(
           target,
           "is made from '"
               + source
@@ -67,13 +69,13 @@ record FileTemplateParser(DescriptionContext context, List<String> known) {
   }
 
   /** Fills in the variables, and checks all other placeholders. */
-  private String checked(String file, int firstLine, String text) {
+  private String fillAndValidate(String file, int firstLine, String text) {
     List<String> lines = new ArrayList<>();
-    for (String written : text.split("\r?\n", -1)) {
+    for (String rawLine : text.split("\r?\n", -1)) {
       int number = firstLine + lines.size();
-      String line = context.variables().fill(file, number, written);
+      String line = context.variables().fill(file, number, rawLine);
       for (TextTemplate placeholder : FileTemplate.placeholders(line)) {
-        Optional<String> mistake = Placeholders.mistake(placeholder, known);
+        Optional<String> mistake = Placeholders.mistake(placeholder, knownPlaceholders);
         if (mistake.isPresent()) {
           throw new MalformedYamlException(
               file,

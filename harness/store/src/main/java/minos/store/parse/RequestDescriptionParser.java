@@ -39,14 +39,16 @@ record RequestDescriptionParser(Optional<ProtoFiles> protos) {
   private static final Pattern GRPC_CALL = Pattern.compile("([^/\\s]+)/([\\w.]+/\\w+)");
 
   /**
-   * @param folder of the description
+   * Creates a parser for the files listed under {@code proto}, if any.
+   *
+   * @param folder the folder of the description
    */
   static RequestDescriptionParser of(YamlFields root, Path folder) {
     try {
       return new RequestDescriptionParser(
           root.has(PROTO)
               ? Optional.of(
-                  new ProtoFiles(root.texts(PROTO).stream().map(folder::resolve).toList()))
+                  new ProtoFiles(root.strings(PROTO).stream().map(folder::resolve).toList()))
               : Optional.empty());
     } catch (IOException e) {
       throw root.error(
@@ -58,25 +60,31 @@ record RequestDescriptionParser(Optional<ProtoFiles> protos) {
   /**
    * Parses the request for an operation; empty if the file has none.
    *
-   * @param ofServer the placeholders of the servers that clients talk to
+   * @param serverPlaceholders the placeholders of the servers that clients talk to
    */
-  Optional<RequestDescription> operation(YamlFields root, String name, List<String> ofServer) {
-    List<String> known = new ArrayList<>(ofServer);
-    known.addAll(StoreOperations.placeholders(name));
-    known.add(Placeholders.REQUEST_ID);
-    return call(
-        root, name, known, StoreOperations.changes(name), StoreOperations.mayHaveResult(name));
+  Optional<RequestDescription> operation(
+      YamlFields root, String name, List<String> serverPlaceholders) {
+    List<String> knownPlaceholders = new ArrayList<>(serverPlaceholders);
+    knownPlaceholders.addAll(StoreOperations.placeholders(name));
+    knownPlaceholders.add(Placeholders.REQUEST_ID);
+    return parseDescription(
+        root,
+        name,
+        knownPlaceholders,
+        StoreOperations.mayChangeState(name),
+        StoreOperations.mayHaveResult(name));
   }
 
   /**
    * Parses a request for the state of a server, such as {@code leads}; empty if the file has none.
    */
-  Optional<RequestDescription> question(YamlFields root, String key, List<String> known) {
-    return call(root, key, known, false, true);
+  Optional<RequestDescription> statusRequest(
+      YamlFields root, String key, List<String> knownPlaceholders) {
+    return parseDescription(root, key, knownPlaceholders, false, true);
   }
 
   /** Parses the requests that change the members, or {@code automatic}. */
-  Optional<MembershipRequests> members(YamlFields root, Placeholders places) {
+  Optional<MembershipRequests> members(YamlFields root, Placeholders placeholders) {
     if (!root.has(MEMBERS)) {
       return Optional.empty();
     }
@@ -87,149 +95,159 @@ record RequestDescriptionParser(Optional<ProtoFiles> protos) {
       }
       return Optional.of(MembershipRequests.AUTOMATIC);
     }
-    YamlFields part = root.firstPart(MEMBERS);
-    part.requireKnownKeys(
+    YamlFields section = root.firstSection(MEMBERS);
+    section.requireKnownKeys(
         Stream.concat(Stream.of(Change.values()).map(Change::label), Stream.of("list")).toList());
-    List<String> known = places.ofServer(MembershipRequests.MEMBER, MembershipRequests.MEMBER_ID);
+    List<String> knownPlaceholders =
+        placeholders.ofServer(MembershipRequests.MEMBER, MembershipRequests.MEMBER_ID);
     Map<Change, RequestDescription> changes = new EnumMap<>(Change.class);
     for (Change change : Change.values()) {
-      call(part, change.label(), known, true, false)
+      parseDescription(section, change.label(), knownPlaceholders, true, false)
           .ifPresent(request -> changes.put(change, request));
     }
     if (!changes.containsKey(Change.ADD) || !changes.containsKey(Change.REMOVE)) {
       throw root.error(
           MEMBERS, "needs 'add' and 'remove', each with 'http:' or 'command:' below it");
     }
-    return Optional.of(new MembershipRequests(changes, question(part, "list", places.ofServer())));
+    return Optional.of(
+        new MembershipRequests(changes, statusRequest(section, "list", placeholders.ofServer())));
   }
 
   /**
-   * Parses a step of {@code setup}. Its command is a script for the shell that ends at the first
-   * command that fails, since the exit code of the last one alone would hide that failure.
+   * Parses a step of {@code setup}. A command is run as a shell script that stops at the first
+   * failing command, since the exit code of the last command alone would hide that failure.
    */
-  RequestDescription step(YamlFields part, List<String> known) {
+  RequestDescription setupStep(YamlFields section, List<String> knownPlaceholders) {
     Optional<TextTemplate> script =
-        part.has("http") || part.has(GRPC)
+        section.has("http") || section.has(GRPC)
             ? Optional.empty()
-            : Placeholders.template(part, "command", known);
+            : Placeholders.template(section, "command", knownPlaceholders);
     RequestTemplate request =
         script.isPresent()
             ? new RequestTemplate.Command(
                 List.of(new TextTemplate("set -e; " + script.get().text()).asScript()))
-            : request(part, known, true);
+            : request(section, knownPlaceholders, true);
     return new RequestDescription(
-        request, true, false, conditions(part, "ok"), List.of(), List.of(), Optional.empty());
+        request, true, false, conditions(section, "ok"), List.of(), List.of(), Optional.empty());
   }
 
-  private Optional<RequestDescription> call(
-      YamlFields root, String key, List<String> known, boolean changes, boolean returnsValue) {
+  private Optional<RequestDescription> parseDescription(
+      YamlFields root,
+      String key,
+      List<String> knownPlaceholders,
+      boolean changes,
+      boolean returnsValue) {
     if (!root.has(key)) {
       return Optional.empty();
     }
-    YamlFields part = root.part(key);
-    part.requireKnownKeys(
+    YamlFields section = root.section(key);
+    section.requireKnownKeys(
         "http", GRPC, "headers", "body", "command", "ok", "fail", "absent", "value");
     return Optional.of(
         new RequestDescription(
-            request(part, known, changes),
+            request(section, knownPlaceholders, changes),
             changes,
             returnsValue,
-            conditions(part, "ok"),
-            conditions(part, "fail"),
-            conditions(part, "absent"),
-            place(part, known)));
+            conditions(section, "ok"),
+            conditions(section, "fail"),
+            conditions(section, "absent"),
+            valueLocator(section, knownPlaceholders)));
   }
 
-  private RequestTemplate request(YamlFields part, List<String> known, boolean changes) {
-    if (part.has(GRPC)) {
-      return grpc(part, known, changes);
+  private RequestTemplate request(
+      YamlFields section, List<String> knownPlaceholders, boolean changes) {
+    if (section.has(GRPC)) {
+      return grpc(section, knownPlaceholders, changes);
     }
-    Optional<String> command = part.text("command");
-    Optional<String> http = part.text("http");
+    Optional<String> command = section.string("command");
+    Optional<String> http = section.string("http");
     if (command.isPresent() == http.isPresent()) {
-      throw part.error(
+      throw section.error(
           "needs either 'http: GET http://{address}:{client}/{key}' or 'command: ./client get"
               + " {key}'");
     }
     if (command.isPresent()) {
-      return new RequestTemplate.Command(Placeholders.words(part, "command", command.get(), known));
+      return new RequestTemplate.Command(
+          Placeholders.parseCommand(section, "command", command.get(), knownPlaceholders));
     }
     String[] words = http.orElse("").split("\\s+", 2);
     if (words.length < 2 || !words[0].matches("[A-Z]+") || !words[1].startsWith("http")) {
-      throw part.error("http", "is not a request such as 'PUT http://{address}:{client}/{key}'");
+      throw section.error("http", "is not a request such as 'PUT http://{address}:{client}/{key}'");
     }
 
-    TextTemplate url = Placeholders.checked(part, "http", words[1], known);
+    TextTemplate url = Placeholders.validatedTemplate(section, "http", words[1], knownPlaceholders);
     return new RequestTemplate.Http(
-        words[0], url, Placeholders.template(part, "body", known), headers(part));
+        words[0], url, Placeholders.template(section, "body", knownPlaceholders), headers(section));
   }
 
-  private RequestTemplate grpc(YamlFields part, List<String> known, boolean changes) {
-    if (part.has("http") || part.has("command")) {
-      throw part.error(GRPC, "cannot be combined with 'http' or 'command'; keep one");
+  private RequestTemplate grpc(
+      YamlFields section, List<String> knownPlaceholders, boolean changes) {
+    if (section.has("http") || section.has("command")) {
+      throw section.error(GRPC, "cannot be combined with 'http' or 'command'; keep one");
     }
     String example = "'{address}:{client}/kv.v1.KV/Get'";
-    Matcher call = GRPC_CALL.matcher(part.required(GRPC, example));
+    Matcher call = GRPC_CALL.matcher(section.required(GRPC, example));
     if (!call.matches()) {
-      throw part.error(GRPC, "is not a call such as " + example);
+      throw section.error(GRPC, "is not a call such as " + example);
     }
     Optional<GrpcMethod> definition;
     try {
       definition = protos.map(files -> files.method(call.group(2)));
     } catch (IllegalArgumentException e) {
-      throw part.error(GRPC, "cannot be called: " + e.getMessage());
+      throw section.error(GRPC, "cannot be called: " + e.getMessage());
     }
     return new RequestTemplate.Grpc(
-        Placeholders.checked(part, GRPC, call.group(1), known),
+        Placeholders.validatedTemplate(section, GRPC, call.group(1), knownPlaceholders),
         call.group(2),
         definition,
-        Placeholders.template(part, "body", known),
-        headers(part),
+        Placeholders.template(section, "body", knownPlaceholders),
+        headers(section),
         changes);
   }
 
-  private static Map<String, String> headers(YamlFields part) {
+  private static Map<String, String> headers(YamlFields section) {
     Map<String, String> headers = new LinkedHashMap<>();
-    for (String header : part.texts("headers")) {
+    for (String header : section.strings("headers")) {
       String[] words = header.split(":\\s*", 2);
       if (words.length < 2) {
-        throw part.error("headers", "has '" + header + "'; use the form 'Accept: text/plain'");
+        throw section.error("headers", "has '" + header + "'; use the form 'Accept: text/plain'");
       }
-      headers.put(words[0], Placeholders.withEnvironment(part, "headers", words[1]));
+      headers.put(words[0], Placeholders.withEnvironment(section, "headers", words[1]));
     }
     return headers;
   }
 
-  private static List<AnswerPattern> conditions(YamlFields part, String key) {
-    return part.elements(key).stream().map(each -> condition(part, key, each)).toList();
+  private static List<AnswerPattern> conditions(YamlFields section, String key) {
+    return section.elements(key).stream().map(each -> condition(section, key, each)).toList();
   }
 
-  private static AnswerPattern condition(YamlFields part, String key, YamlNode node) {
+  private static AnswerPattern condition(YamlFields section, String key, YamlNode node) {
     if (node instanceof YamlNode.Scalar) {
       return new AnswerPattern(
-          Optional.of(status(part, key, node.text(), part.has(GRPC))),
+          Optional.of(status(section, key, node.text(), section.has(GRPC))),
           Optional.empty(),
           Optional.empty());
     }
-    YamlFields fields = part.part(key, node);
+    YamlFields fields = section.section(key, node);
     fields.requireKnownKeys("status", "has", "lacks");
     return new AnswerPattern(
-        fields.text("status").map(text -> status(fields, "status", text, part.has(GRPC))),
+        fields.string("status").map(text -> status(fields, "status", text, section.has(GRPC))),
         pattern(fields, "has"),
         pattern(fields, "lacks"));
   }
 
-  private static int status(YamlFields part, String key, String text, boolean isGrpc) {
+  private static int status(YamlFields section, String key, String text, boolean isGrpc) {
     if (isGrpc) {
       List<String> names = GrpcClient.statuses();
       int status = text.matches("\\d{1,2}") ? Integer.parseInt(text) : names.indexOf(text);
       if (status < 0 || status >= names.size()) {
-        throw part.error(key, "has an " + ClosestMatch.unknownMessage("gRPC status", text, names));
+        throw section.error(
+            key, "has an " + ClosestMatch.unknownMessage("gRPC status", text, names));
       }
       return status;
     }
     if (!text.matches("\\d{1,3}")) {
-      throw part.error(
+      throw section.error(
           key,
           "is '"
               + text
@@ -239,21 +257,24 @@ record RequestDescriptionParser(Optional<ProtoFiles> protos) {
     return Integer.parseInt(text);
   }
 
-  private static Optional<Pattern> pattern(YamlFields part, String key) {
-    return part.text(key).map(text -> part.pattern(key, text, Pattern.DOTALL));
+  private static Optional<Pattern> pattern(YamlFields section, String key) {
+    return section.string(key).map(text -> section.pattern(key, text, Pattern.DOTALL));
   }
 
-  private static Optional<RequestDescription.Place> place(YamlFields part, List<String> known) {
+  private static Optional<RequestDescription.ValueLocator> valueLocator(
+      YamlFields section, List<String> knownPlaceholders) {
     Optional<TextTemplate> text =
         Placeholders.template(
-            part, "value", known.contains("key") ? List.of("key", "value") : List.of("value"));
+            section,
+            "value",
+            knownPlaceholders.contains("key") ? List.of("key", "value") : List.of("value"));
     if (text.isPresent() && !text.get().text().matches("/.*|\\|base64|.*\\{value}.*")) {
-      throw part.error(
+      throw section.error(
           "value", "is not a JSON pointer such as /kvs/0/value, nor a text such as 'is {value}'");
     }
     return text.map(TextTemplate::text)
         .map(it ->
-            new RequestDescription.Place(
+            new RequestDescription.ValueLocator(
                 new TextTemplate(it.replaceFirst("\\|base64$", "")),
                 it.endsWith(TextTemplate.BASE64)));
   }

@@ -21,9 +21,9 @@ import minos.yaml.YamlFields;
 import minos.yaml.YamlNode;
 
 /**
- * Parses the roles of a store description; a file without {@code roles} has one without a name.
+ * Parses the roles of a store description; a file without {@code roles} has a single unnamed role.
  *
- * @param counts numbers of nodes that the user has chosen, see {@link
+ * @param counts the node counts that the user has chosen, see {@link
  *     minos.cluster.StoreChoices#counts}
  */
 record RoleParser(
@@ -53,14 +53,14 @@ record RoleParser(
   private static final String AFTER = "after";
   private static final String JOINS = "joins";
   private static final String ONCE = "once";
-  private static final List<String> OWN_KEYS =
+  private static final List<String> ROLE_ONLY_KEYS =
       List.of(COUNT, AFTER, JOINS, ONCE, ComposeSelectionParser.NODES);
 
   /**
-   * What a helper takes over from the top level; the other keys there are meant for the store's
-   * servers.
+   * The keys that a helper inherits from the top level; the other top-level keys are meant for the
+   * store's servers.
    */
-  private static final List<String> FOR_HELPERS = List.of("image", "build", "start");
+  private static final List<String> HELPER_INHERITED_KEYS = List.of("image", "build", "start");
 
   private static final int NODES_MAX = 99;
 
@@ -69,7 +69,9 @@ record RoleParser(
       String name, YamlFields keys, NodeRole.Use use, List<ComposeService> services) {}
 
   /**
-   * @throws IllegalArgumentException if the chosen numbers do not fit the roles
+   * Parses all roles and assigns their nodes.
+   *
+   * @throws IllegalArgumentException if the chosen node counts do not fit the roles
    */
   List<RoleDescription> parse() {
     List<Draft> drafts =
@@ -84,32 +86,34 @@ record RoleParser(
                 .formatted(root.place(KEY), ClosestMatch.unknownMessage("role", name, names)));
       }
     }
-    List<String> ofClients = clients(drafts, names);
-    List<String> ofRoles = new ArrayList<>();
-    int known = 0;
+    List<String> clientRoles = clients(drafts, names);
+    List<String> rolePlaceholders = new ArrayList<>();
+    int nodesSoFar = 0;
     for (Draft draft : names.isEmpty() ? List.<Draft>of() : drafts) {
-      Placeholders places =
+      Placeholders placeholders =
           new ServerDescriptionParser(draft.keys, draft.services, List.of()).placeholders();
-      ofRoles.addAll(places.ofRole(draft.name, draft.keys.has("member")));
+      rolePlaceholders.addAll(placeholders.ofRole(draft.name, draft.keys.has("member")));
       int count =
-          count(draft, draft.name.equals(ofClients.getFirst()))
+          count(draft, draft.name.equals(clientRoles.getFirst()))
               .orElse(Math.max(1, draft.services.size()));
-      Deployment.nodeNames(known + 1, count).stream().flatMap(places::ofNode).forEach(ofRoles::add);
-      known += count;
+      Deployment.nodeNames(nodesSoFar + 1, count).stream()
+          .flatMap(placeholders::ofNode)
+          .forEach(rolePlaceholders::add);
+      nodesSoFar += count;
     }
     List<RoleDescription> roles = new ArrayList<>();
-    int first = 1;
+    int firstNodeNumber = 1;
     for (Draft draft : drafts) {
-      OptionalInt wanted = count(draft, draft.name.equals(ofClients.getFirst()));
-      List<ComposeService> services = compose.instances(draft.services, wanted);
-      int count = draft.services.isEmpty() ? wanted.orElse(1) : services.size();
-      if (count < wanted.orElse(0) && !draft.name.isEmpty()) {
+      OptionalInt requestedCount = count(draft, draft.name.equals(clientRoles.getFirst()));
+      List<ComposeService> services = compose.instances(draft.services, requestedCount);
+      int count = draft.services.isEmpty() ? requestedCount.orElse(1) : services.size();
+      if (count < requestedCount.orElse(0) && !draft.name.isEmpty()) {
         throw new IllegalArgumentException(
             "%s: the role %s cannot have %d nodes, since its services have only %d"
                 .formatted(
                     draft.keys.place(ComposeSelectionParser.NODES),
                     draft.name,
-                    wanted.orElse(0),
+                    requestedCount.orElse(0),
                     count));
       }
       NodeRole role =
@@ -117,12 +121,12 @@ record RoleParser(
               draft.name,
               draft.name.isEmpty() && services.isEmpty()
                   ? List.of()
-                  : Deployment.nodeNames(first, count),
+                  : Deployment.nodeNames(firstNodeNumber, count),
               draft.use,
-              ofClients.contains(draft.name),
-              hasLeader(draft, ofClients));
-      roles.add(describe(draft, role, services, ofRoles, names));
-      first += count;
+              clientRoles.contains(draft.name),
+              hasLeader(draft, clientRoles));
+      roles.add(describe(draft, role, services, rolePlaceholders, names));
+      firstNodeNumber += count;
     }
     return roles;
   }
@@ -132,9 +136,9 @@ record RoleParser(
       throw root.error(
           ComposeSelectionParser.NODES, "and 'roles' exclude each other; move it into a role");
     }
-    YamlFields all = root.part(KEY);
+    YamlFields rolesSection = root.section(KEY);
     List<Draft> drafts = new ArrayList<>();
-    all.keys().forEach(name -> drafts.add(draft(all, name)));
+    rolesSection.keys().forEach(name -> drafts.add(draft(rolesSection, name)));
     List<ComposeService> chosen =
         drafts.stream().flatMap(draft -> draft.services.stream()).toList();
     for (Draft draft : drafts) {
@@ -143,10 +147,10 @@ record RoleParser(
             ComposeSelectionParser.NODES, "has a service that is named twice; keep it in one role");
       }
     }
-    for (String other : compose.others(chosen)) {
-      YamlFields keys = only(root, FOR_HELPERS);
-      if (all.has(other)) {
-        throw all.error(
+    for (String other : compose.unselectedServices(chosen)) {
+      YamlFields keys = withOnlyKeys(root, HELPER_INHERITED_KEYS);
+      if (rolesSection.has(other)) {
+        throw rolesSection.error(
             other,
             "is also the name of a service that is in no role; add that to a role, or rename this"
                 + " one");
@@ -156,26 +160,29 @@ record RoleParser(
     return drafts;
   }
 
-  private Draft draft(YamlFields all, String name) {
+  private Draft draft(YamlFields rolesSection, String name) {
     if (!name.matches("[A-Za-z0-9][\\w.-]*") || List.of("env", "var").contains(name)) {
-      throw all.error(name, "is not a name for a role; use letters, digits and -");
+      throw rolesSection.error(name, "is not a name for a role; use letters, digits and -");
     }
-    YamlFields own = keys(all, name);
-    Optional<String> joined = own.text(JOINS);
+    YamlFields roleKeys = keys(rolesSection, name);
+    Optional<String> joined = roleKeys.string(JOINS);
     if (joined.isPresent()
-        && (all.node(joined.get()).isEmpty() || keys(all, joined.get()).has(JOINS))) {
-      throw own.error(
+        && (rolesSection.node(joined.get()).isEmpty()
+            || keys(rolesSection, joined.get()).has(JOINS))) {
+      throw roleKeys.error(
           JOINS, "is '" + joined.get() + "'; name the role whose spare nodes these are");
     }
     boolean isHelper =
-        own.flag(ONCE)
-            || (own.node(FaultCommandParser.KEY).orElse(null) instanceof YamlNode.Scalar faults
+        roleKeys.flag(ONCE)
+            || (roleKeys.node(FaultCommandParser.KEY).orElse(null) instanceof YamlNode.Scalar faults
                 && faults.text().equals("none"));
-    YamlFields outer = only(root, isHelper ? FOR_HELPERS : SERVER_KEYS);
+    YamlFields inheritedKeys = withOnlyKeys(root, isHelper ? HELPER_INHERITED_KEYS : SERVER_KEYS);
     if (joined.isPresent()) {
-      outer = StoreVersionParser.combined(outer, only(keys(all, joined.get()), SERVER_KEYS));
+      inheritedKeys =
+          StoreVersionParser.combined(
+              inheritedKeys, withOnlyKeys(keys(rolesSection, joined.get()), SERVER_KEYS));
     }
-    YamlFields keys = StoreVersionParser.combined(outer, own);
+    YamlFields keys = StoreVersionParser.combined(inheritedKeys, roleKeys);
     return new Draft(
         name,
         keys,
@@ -185,29 +192,34 @@ record RoleParser(
         compose.services(keys, name));
   }
 
-  /** The keys of a role itself; one that runs the service of its name needs none. */
-  private static YamlFields keys(YamlFields all, String name) {
-    YamlNode node = all.node(name).orElseThrow();
+  /**
+   * The keys that a role sets itself. A role that runs the compose service of the same name needs
+   * no keys.
+   */
+  private static YamlFields keys(YamlFields rolesSection, String name) {
+    YamlNode node = rolesSection.node(name).orElseThrow();
     YamlFields keys =
-        all.part(
+        rolesSection.section(
             name,
             node instanceof YamlNode.Scalar scalar && scalar.text().isEmpty()
-                ? new YamlNode.Mapping(all.line(name), Map.of())
+                ? new YamlNode.Mapping(rolesSection.line(name), Map.of())
                 : node);
-    keys.requireKnownKeys(Stream.concat(OWN_KEYS.stream(), SERVER_KEYS.stream()).toList());
+    keys.requireKnownKeys(Stream.concat(ROLE_ONLY_KEYS.stream(), SERVER_KEYS.stream()).toList());
     return keys;
   }
 
-  private static YamlFields only(YamlFields fields, List<String> wanted) {
+  private static YamlFields withOnlyKeys(YamlFields fields, List<String> keysToKeep) {
     Map<String, YamlNode.Entry> keys = new LinkedHashMap<>(fields.mapping().keys());
-    keys.keySet().retainAll(wanted);
+    keys.keySet().retainAll(keysToKeep);
     return new YamlFields(
-        fields.file(), new YamlNode.Mapping(fields.mapping().line(), keys), fields.unknown());
+        fields.file(),
+        new YamlNode.Mapping(fields.mapping().line(), keys),
+        fields.unknownKeyMessage());
   }
 
   /** The roles that clients talk to. */
   private List<String> clients(List<Draft> drafts, List<String> names) {
-    List<String> named = StoreDescriptionParser.names(root, CLIENTS, "role", names);
+    List<String> named = StoreDescriptionParser.validatedNames(root, CLIENTS, "role", names);
     List<String> servers =
         drafts.stream().filter(draft -> draft.use == NodeRole.Use.SERVER).map(Draft::name).toList();
     if (servers.isEmpty()) {
@@ -226,7 +238,9 @@ record RoleParser(
   }
 
   /**
-   * @param isDefault whether a number without a role is meant for this one
+   * Returns the node count of a role, if one is specified.
+   *
+   * @param isDefault whether a count given without a role name applies to this role
    */
   private OptionalInt count(Draft draft, boolean isDefault) {
     Optional<Attachment> attached =
@@ -234,29 +248,32 @@ record RoleParser(
     if (attached.isPresent() && !draft.name.isEmpty()) {
       return OptionalInt.of(attached.get().count());
     }
-    Optional<String> written =
+    Optional<String> countInFile =
         draft.keys.matching(COUNT, "\\d{1,2}", "use a number up to " + NODES_MAX);
     Optional<Integer> count =
         Optional.ofNullable(counts.get(draft.name))
             .or(() -> Optional.ofNullable(counts.get("")).filter(any -> isDefault))
-            .or(() -> written.map(Integer::valueOf));
+            .or(() -> countInFile.map(Integer::valueOf));
     if (draft.name.isEmpty() || count.isEmpty()) {
       return OptionalInt.empty();
     }
-    int least = draft.use == NodeRole.Use.SPARE ? 0 : 1;
-    if (count.get() < least || count.get() > NODES_MAX) {
+    int minCount = draft.use == NodeRole.Use.SPARE ? 0 : 1;
+    if (count.get() < minCount || count.get() > NODES_MAX) {
       throw new IllegalArgumentException(
           "%s: the role %s needs %d to %d nodes, not %d"
-              .formatted(draft.keys.place(COUNT), draft.name, least, NODES_MAX, count.get()));
+              .formatted(draft.keys.place(COUNT), draft.name, minCount, NODES_MAX, count.get()));
     }
     return OptionalInt.of(count.get());
   }
 
-  /** The lines of {@code events} are those of the first role that clients talk to. */
-  private boolean hasLeader(Draft draft, List<String> ofClients) {
+  /**
+   * Whether Minos can find the role's leader. The patterns in {@code events} apply only to the
+   * first role that clients talk to.
+   */
+  private boolean hasLeader(Draft draft, List<String> clientRoles) {
     return draft.use == NodeRole.Use.SERVER
         && (draft.keys.has("leads")
-            || (draft.name.equals(ofClients.getFirst())
+            || (draft.name.equals(clientRoles.getFirst())
                 && ServerLogFormatParser.format(root)
                     .filter(ServerLogFormat::hasRoles)
                     .isPresent()));
@@ -266,48 +283,51 @@ record RoleParser(
       Draft draft,
       NodeRole role,
       List<ComposeService> services,
-      List<String> ofRoles,
+      List<String> rolePlaceholders,
       List<String> names) {
     YamlFields keys = draft.keys;
-    ServerDescriptionParser server = new ServerDescriptionParser(keys, draft.services, ofRoles);
-    Placeholders places = server.placeholders();
+    ServerDescriptionParser server =
+        new ServerDescriptionParser(keys, draft.services, rolePlaceholders);
+    Placeholders placeholders = server.placeholders();
     boolean isJob =
         keys.flag(ONCE)
             || services.stream()
                 .anyMatch(it -> compose.compose().orElseThrow().isAwaitedJob(it.name()));
     RoleDescription.Requests requests =
         new RoleDescription.Requests(
-            ready(keys, places),
-            context.requests().question(keys, "leads", places.ofServer()),
-            context.requests().members(keys, places),
+            ready(keys, placeholders),
+            context.requestParser().statusRequest(keys, "leads", placeholders.ofServer()),
+            context.requestParser().members(keys, placeholders),
             draft.use == NodeRole.Use.HELPER
                 ? Map.of()
-                : new FaultCommandParser(keys, places.ofServer()).faults());
+                : new FaultCommandParser(keys, placeholders.ofServer()).faults());
     return new RoleDescription(
         role,
         keys,
         new RoleDescription.Start(
-            StoreDescriptionParser.names(keys, AFTER, "role", names),
-            keys.text(JOINS),
+            StoreDescriptionParser.validatedNames(keys, AFTER, "role", names),
+            keys.string(JOINS),
             isJob && draft.use == NodeRole.Use.HELPER,
             server.attachment()),
-        new StoreVersionParser(keys, context, services, ofRoles).versions(),
+        new StoreVersionParser(keys, context, services, rolePlaceholders).versions(),
         services,
         requests);
   }
 
   /**
-   * The request {@code ready}, also below {@code start}; it may create the cluster of all members.
+   * Parses the request {@code ready}, which may also appear under {@code start}. It may list all
+   * members, to create the cluster.
    */
-  private Optional<RequestDescription> ready(YamlFields keys, Placeholders places) {
-    for (YamlFields start : keys.parts("start")) {
-      start.requireKnownKeys("within", "head-start", "ready", StoreVersionParser.AT_START);
+  private Optional<RequestDescription> ready(YamlFields keys, Placeholders placeholders) {
+    for (YamlFields start : keys.sections("start")) {
+      start.requireKnownKeys(
+          "within", "head-start", "ready", StoreVersionParser.INITIAL_VERSIONS_KEY);
       Optional<RequestDescription> ready =
-          context.requests().question(start, "ready", places.ofCommand(true));
+          context.requestParser().statusRequest(start, "ready", placeholders.ofCommand(true));
       if (ready.isPresent()) {
         return ready;
       }
     }
-    return context.requests().question(keys, "ready", places.ofCommand(true));
+    return context.requestParser().statusRequest(keys, "ready", placeholders.ofCommand(true));
   }
 }

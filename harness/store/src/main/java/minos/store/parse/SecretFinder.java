@@ -16,29 +16,32 @@ import minos.store.request.TextTemplate;
 import minos.yaml.YamlNode;
 
 /**
- * Finds the secrets of a store description: the values of {@code {env.NAME}}, and literal texts
- * whose place shows that they are passwords or tokens.
+ * Finds the secrets of a store description: the values of {@code {env.NAME}}, and literals whose
+ * context shows that they are passwords or tokens.
  */
 final class SecretFinder {
   /**
    * The end of a name such as {@code DB_PASSWORD} or {@code X-Api-Key}, but not {@code
    * password-file}.
    */
-  private static final String NAME =
+  private static final String SECRET_NAME =
       "(?:password|passwd|passphrase|[_-]pass|[_-]pwd|requirepass|masterauth|secret|token|cookie|credentials?|authorization"
           + "|(?:api|access|secret|private|auth)[_-]?key)";
 
-  /** A word of a command or URL, or a text in quotation marks. */
+  /** A word of a command or URL, or a quoted string. */
   private static final String VALUE = "(?:\"([^\"\\n]+)\"|'([^'\\n]+)'|([^\\s\"'&;,}\\]]+))";
 
-  private static final Pattern KEY = Pattern.compile("(?i)(?:.*" + NAME + "|pass|pwd)");
-  private static final List<Pattern> IN_TEXT =
+  private static final Pattern KEY = Pattern.compile("(?i)(?:.*" + SECRET_NAME + "|pass|pwd)");
+  private static final List<Pattern> INLINE_SECRET_PATTERNS =
       Stream.of(
               "(?i)"
-                  + NAME
+                  + SECRET_NAME
                   + "[\"']?[ \\t]*[=:][ \\t]*(?:(?:bearer|basic|token)[ \\t]+)?"
                   + VALUE, // password=x, Authorization: Bearer x
-              "(?i)(?<!\\S)--?[\\w.-]*?(?:" + NAME + "|pass)[ \\t]+(?!-)" + VALUE, // --password x
+              "(?i)(?<!\\S)--?[\\w.-]*?(?:"
+                  + SECRET_NAME
+                  + "|pass)[ \\t]+(?!-)"
+                  + VALUE, // --password x
               "://[^/\\s:@]*:([^/\\s@]+)@", // redis://user:x@host
               "(?<!\\S)(?:-u ?|--user[ =])[\"']?([^\\s:]+:([^\\s\"']+))", // curl -u user:x, which
               // is sent as one
@@ -48,16 +51,18 @@ final class SecretFinder {
           .toList();
 
   /** Switches such as {@code ALLOW_EMPTY_PASSWORD: yes}, variables of a shell, and placeholders. */
-  private static final Pattern NO_SECRET =
+  private static final Pattern NOT_A_SECRET =
       Pattern.compile(
           "(?i)\\d{1,3}|true|false|yes|no|on|off|none|null|bearer|basic|[$>|][-{(\\w]*[})]?|.*\\{[a-z][\\w.|-]*(\\}.*)?");
 
-  private final Set<String> found = new HashSet<>();
+  private final Set<String> secrets = new HashSet<>();
 
   private SecretFinder() {}
 
   /**
-   * @param text the whole file, whose comments are stored, too
+   * Collects the secrets of a description, its compose services and its templates.
+   *
+   * @param text the whole file; its comments are searched, since they are stored, too
    */
   static Secrets in(
       String text, YamlNode root, List<ComposeService> services, List<FileTemplate> templates) {
@@ -75,7 +80,7 @@ final class SecretFinder {
               service.start().healthCheck())
           .forEach(words -> finder.search("", String.join(" ", words)));
     }
-    return new Secrets(finder.found);
+    return new Secrets(finder.secrets);
   }
 
   private void search(String key, YamlNode node) {
@@ -88,11 +93,11 @@ final class SecretFinder {
   }
 
   private void search(String key, String text) {
-    found.addAll(new TextTemplate(text).environment().values());
+    secrets.addAll(new TextTemplate(text).environment().values());
     if (KEY.matcher(key).matches()) {
       add(text);
     }
-    IN_TEXT.stream()
+    INLINE_SECRET_PATTERNS.stream()
         .flatMap(pattern -> pattern.matcher(text).results())
         .flatMap(match -> IntStream.rangeClosed(1, match.groupCount()).mapToObj(match::group))
         .filter(Objects::nonNull)
@@ -100,11 +105,11 @@ final class SecretFinder {
   }
 
   private void add(String literal) {
-    if (!NO_SECRET.matcher(literal).matches()) {
-      found.add(literal);
-      found.add(literal.replaceFirst("^[A-Za-z_-]+=(?=[^=]{8})", "")); // the value of a cookie
+    if (!NOT_A_SECRET.matcher(literal).matches()) {
+      secrets.add(literal);
+      secrets.add(literal.replaceFirst("^[A-Za-z_-]+=(?=[^=]{8})", "")); // the value of a cookie
       if (literal.matches("([^%]|%\\p{XDigit}{2})*")) {
-        found.add(URLDecoder.decode(literal, StandardCharsets.UTF_8));
+        secrets.add(URLDecoder.decode(literal, StandardCharsets.UTF_8));
       }
     }
   }

@@ -49,20 +49,24 @@ final class ServerDescriptionParser {
           "install",
           "power");
 
-  private static final Duration START_LIMIT = Duration.ofSeconds(20);
-  private static final Duration ATTACH_LIMIT = Duration.ofSeconds(10);
+  private static final Duration DEFAULT_START_TIMEOUT = Duration.ofSeconds(20);
+  private static final Duration DEFAULT_ATTACH_TIMEOUT = Duration.ofSeconds(10);
   private static final int PORT_MAX = 65_535;
   private static final Pattern DERIVED_PORT = Pattern.compile("\\{([a-z0-9-]+)\\|([+-]\\d{1,5})}");
 
   private final YamlFields root;
   private final List<ServerPort> ports;
-  private final Placeholders places;
+  private final Placeholders placeholders;
 
   /**
-   * @param services whose first port is that for clients if the description lists none
-   * @param ofRoles see {@link Placeholders#ofRoles}
+   * Parses the ports, which determine the placeholders.
+   *
+   * @param services the compose services; their first port is the client port if the description
+   *     lists no ports
+   * @param rolePlaceholders see {@link Placeholders#rolePlaceholders}
    */
-  ServerDescriptionParser(YamlFields root, List<ComposeService> services, List<String> ofRoles) {
+  ServerDescriptionParser(
+      YamlFields root, List<ComposeService> services, List<String> rolePlaceholders) {
     this.root = root;
     if (root.has("ports")) {
       this.ports = ports(root);
@@ -76,7 +80,7 @@ final class ServerDescriptionParser {
               .map(port -> new ServerPort("client", false, OptionalInt.of(port)))
               .toList();
     }
-    this.places = Placeholders.of(ports, root).among(ofRoles);
+    this.placeholders = Placeholders.of(ports, root).withRolePlaceholders(rolePlaceholders);
   }
 
   private boolean isAttached() {
@@ -88,30 +92,33 @@ final class ServerDescriptionParser {
   }
 
   Placeholders placeholders() {
-    return places;
+    return placeholders;
   }
 
   /**
-   * @param hasImage whether servers may do without a command
+   * Parses how to start a server.
+   *
+   * @param hasImage whether the servers have an image, which makes the command optional
    */
   ServerDescription description(DescriptionContext context, boolean hasImage) {
-    Optional<TextTemplate> member = Placeholders.template(root, "member", places.ofServer());
-    List<String> known = places.ofCommand(member.isPresent());
+    Optional<TextTemplate> member = Placeholders.template(root, "member", placeholders.ofServer());
+    List<String> knownPlaceholders = placeholders.ofCommand(member.isPresent());
     if (!hasImage && !isAttached() && root.elements("command").size() < 2) {
       String unused = root.required("command", "./store --port {client} --data {data}");
     }
     List<List<TextTemplate>> commands =
-        root.texts("command").stream()
-            .map(command -> Placeholders.words(root, "command", command, known))
+        root.strings("command").stream()
+            .map(command -> Placeholders.parseCommand(root, "command", command, knownPlaceholders))
             .toList();
     return new ServerDescription(
         new ServerDescription.Program(
             context.folder(),
-            Placeholders.template(root, "folder", places.ofServer()),
+            Placeholders.template(root, "folder", placeholders.ofServer()),
             commands.isEmpty() ? List.of(List.of()) : commands,
-            Placeholders.words(root, "arguments", root.text("arguments").orElse(""), known),
-            environment(known),
-            Placeholders.template(root, "prepare", known),
+            Placeholders.parseCommand(
+                root, "arguments", root.string("arguments").orElse(""), knownPlaceholders),
+            environment(knownPlaceholders),
+            Placeholders.template(root, "prepare", knownPlaceholders),
             !isAlways(root, "as-root", "always")),
         ports,
         member,
@@ -119,9 +126,9 @@ final class ServerDescriptionParser {
             logs(),
             data(),
             storedFiles(),
-            new FileTemplateParser(context, known).parse(root, hasImage)),
-        ofStart("within", isAttached() ? ATTACH_LIMIT : START_LIMIT),
-        ofStart("head-start", Duration.ZERO),
+            new FileTemplateParser(context, knownPlaceholders).parse(root, hasImage)),
+        startDuration("within", isAttached() ? DEFAULT_ATTACH_TIMEOUT : DEFAULT_START_TIMEOUT),
+        startDuration("head-start", Duration.ZERO),
         expectedExit().isPresent() || isAlways(root, "restart", "never"),
         expectedExit(),
         machine(context));
@@ -132,13 +139,15 @@ final class ServerDescriptionParser {
     if (!root.hasMapping("restart")) {
       return Optional.empty();
     }
-    YamlFields part = root.firstPart("restart");
-    part.requireKnownKeys("expected");
-    return Optional.of(part.pattern("expected", part.required("expected", "lost the quorum"), 0));
+    YamlFields section = root.firstSection("restart");
+    section.requireKnownKeys("expected");
+    return Optional.of(
+        section.pattern("expected", section.required("expected", "lost the quorum"), 0));
   }
 
   private MachineSetup machine(DescriptionContext context) {
-    List<String> copy = root.texts("copy").equals(List.of("none")) ? List.of() : root.texts("copy");
+    List<String> copy =
+        root.strings("copy").equals(List.of("none")) ? List.of() : root.strings("copy");
     for (String name : copy) {
       if (name.startsWith("/")
           || List.of(name.split("/", -1)).contains("..")
@@ -149,15 +158,15 @@ final class ServerDescriptionParser {
     }
     Optional<TextTemplate> off = Optional.empty();
     Optional<TextTemplate> on = Optional.empty();
-    for (YamlFields power : root.parts("power")) {
+    for (YamlFields power : root.sections("power")) {
       power.requireKnownKeys("off", "on");
       String unused = power.required("off", "virsh destroy {host}");
-      List<String> known = List.of(MachineSetup.HOST, "id", "address");
-      off = Placeholders.template(power, "off", known);
-      on = Placeholders.template(power, "on", known);
+      List<String> knownPlaceholders = List.of(MachineSetup.HOST, "id", "address");
+      off = Placeholders.template(power, "off", knownPlaceholders);
+      on = Placeholders.template(power, "on", knownPlaceholders);
     }
     return new MachineSetup(
-        root.node("copy").map(any -> copy), root.text("install").orElse(""), off, on);
+        root.node("copy").map(any -> copy), root.string("install").orElse(""), off, on);
   }
 
   /** Parses ports: a name, {@code {peer: optional}} or {@code {client: 6379}}. */
@@ -196,12 +205,15 @@ final class ServerDescriptionParser {
     if (isPort(text)) {
       return new ServerPort(name, false, OptionalInt.of(Integer.parseInt(text)));
     }
-    Matcher sum = DERIVED_PORT.matcher(text);
-    if (sum.matches()
-        && (sum.group(1).equals(ServerPort.OF_NODE)
-            || earlier.stream().anyMatch(it -> it.name().equals(sum.group(1))))) {
+    Matcher derivedPort = DERIVED_PORT.matcher(text);
+    if (derivedPort.matches()
+        && (derivedPort.group(1).equals(ServerPort.NODE_NUMBER_BASE)
+            || earlier.stream().anyMatch(it -> it.name().equals(derivedPort.group(1))))) {
       return new ServerPort(
-          name, false, OptionalInt.of(Integer.parseInt(sum.group(2))), sum.group(1));
+          name,
+          false,
+          OptionalInt.of(Integer.parseInt(derivedPort.group(2))),
+          derivedPort.group(1));
     }
     throw root.error(
         "ports",
@@ -214,48 +226,50 @@ final class ServerDescriptionParser {
     return text.matches("\\d{1,5}") && Integer.parseInt(text) <= PORT_MAX;
   }
 
-  private Map<String, TextTemplate> environment(List<String> known) {
+  private Map<String, TextTemplate> environment(List<String> knownPlaceholders) {
     Map<String, TextTemplate> variables = new LinkedHashMap<>();
-    for (YamlFields part : root.parts("environment")) {
-      for (String name : part.keys()) {
-        Placeholders.template(part, name, known).ifPresent(text -> variables.put(name, text));
+    for (YamlFields section : root.sections("environment")) {
+      for (String name : section.keys()) {
+        Placeholders.template(section, name, knownPlaceholders)
+            .ifPresent(text -> variables.put(name, text));
       }
     }
     return variables;
   }
 
   private List<TextTemplate> logs() {
-    return root.texts("logs").stream()
-        .map(path -> Placeholders.checked(root, "logs", path, places.ofServer()))
+    return root.strings("logs").stream()
+        .map(path -> Placeholders.validatedTemplate(root, "logs", path, placeholders.ofServer()))
         .toList();
   }
 
   private Map<StoredFiles.Kind, List<TextTemplate>> storedFiles() {
     Map<StoredFiles.Kind, List<TextTemplate>> stored = new EnumMap<>(StoredFiles.Kind.class);
-    for (YamlFields part : root.parts("files")) {
-      part.requireKnownKeys(
+    for (YamlFields section : root.sections("files")) {
+      section.requireKnownKeys(
           Stream.of(StoredFiles.Kind.values()).map(StoredFiles.Kind::label).toList());
       for (StoredFiles.Kind kind : StoredFiles.Kind.values()) {
-        for (String pattern : part.texts(kind.label())) {
+        for (String pattern : section.strings(kind.label())) {
           stored
               .computeIfAbsent(kind, any -> new ArrayList<>())
-              .add(pattern(part, kind.label(), pattern));
+              .add(pattern(section, kind.label(), pattern));
         }
       }
     }
     return stored;
   }
 
-  private TextTemplate pattern(YamlFields part, String key, String text) {
-    TextTemplate pattern = Placeholders.checked(part, key, text, places.ofServer());
+  private TextTemplate pattern(YamlFields section, String key, String text) {
+    TextTemplate pattern =
+        Placeholders.validatedTemplate(section, key, text, placeholders.ofServer());
     if (!text.startsWith("{data}/") && !text.startsWith("/")) {
-      throw part.error(
+      throw section.error(
           key, "has '" + text + "'; name files of the data folder, such as {data}/wal/*");
     }
     try {
       boolean unused = new FileGlob(text).matches(Path.of("/"));
     } catch (IllegalArgumentException e) {
-      throw part.error(key, "has '" + text + "', which is no pattern such as {data}/wal/*");
+      throw section.error(key, "has '" + text + "', which is no pattern such as {data}/wal/*");
     }
     return pattern;
   }
@@ -268,23 +282,24 @@ final class ServerDescriptionParser {
         .toList();
   }
 
-  private Duration ofStart(String key, Duration usual) {
-    List<YamlFields> parts = root.parts("start");
-    return parts.isEmpty() ? usual : duration(parts.getFirst(), key, usual);
+  private Duration startDuration(String key, Duration defaultValue) {
+    List<YamlFields> parts = root.sections("start");
+    return parts.isEmpty() ? defaultValue : duration(parts.getFirst(), key, defaultValue);
   }
 
-  static Duration duration(YamlFields part, String key, Duration usual) {
-    Optional<String> text = part.text(key);
+  static Duration duration(YamlFields section, String key, Duration defaultValue) {
+    Optional<String> text = section.string(key);
     try {
-      return text.map(Durations::parse).orElse(usual);
+      return text.map(Durations::parse).orElse(defaultValue);
     } catch (IllegalArgumentException e) {
-      throw part.error(key, "is not a duration such as 5s");
+      throw section.error(key, "is not a duration such as 5s");
     }
   }
 
-  static boolean isAlways(YamlFields part, String key, String usual) {
-    return part.matching(key, "always|never", "use 'always' or 'never'")
-        .orElse(usual)
+  static boolean isAlways(YamlFields section, String key, String defaultValue) {
+    return section
+        .matching(key, "always|never", "use 'always' or 'never'")
+        .orElse(defaultValue)
         .equals("always");
   }
 }

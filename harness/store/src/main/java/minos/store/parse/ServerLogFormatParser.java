@@ -30,14 +30,14 @@ final class ServerLogFormatParser {
     if (!root.has(KEY)) {
       return Optional.empty();
     }
-    YamlFields part = root.firstPart(KEY);
-    part.requireKnownKeys(LINE, JSON, LEADER);
+    YamlFields section = root.firstSection(KEY);
+    section.requireKnownKeys(LINE, JSON, LEADER);
     List<Pattern> lines = new ArrayList<>();
-    for (String text : part.texts(LINE)) {
-      Pattern line = part.pattern(LINE, text, 0);
+    for (String text : section.strings(LINE)) {
+      Pattern line = section.pattern(LINE, text, 0);
       if (!ServerLogFormat.NAMES.containsAll(line.namedGroups().keySet())
           || line.namedGroups().isEmpty()) {
-        throw part.error(
+        throw section.error(
             LINE,
             "needs groups named %s, and no others, such as %s"
                 .formatted(String.join(", ", ServerLogFormat.NAMES), EXAMPLE));
@@ -45,10 +45,10 @@ final class ServerLogFormatParser {
       lines.add(line);
     }
     Map<String, String> fields = new HashMap<>();
-    for (YamlFields json : part.parts(JSON)) {
+    for (YamlFields json : section.sections(JSON)) {
       json.requireKnownKeys(ServerLogFormat.NAMES);
       for (String name : ServerLogFormat.NAMES) {
-        json.text(name).ifPresent(field -> fields.put(name, field));
+        json.string(name).ifPresent(field -> fields.put(name, field));
       }
     }
     if (lines.isEmpty() && fields.isEmpty()) {
@@ -58,7 +58,8 @@ final class ServerLogFormatParser {
         new ServerLogFormat(
             List.copyOf(lines),
             Map.copyOf(fields),
-            part.pattern(LEADER, part.text(LEADER).orElse("(?i)^(leader|master|primary)$"), 0)));
+            section.pattern(
+                LEADER, section.string(LEADER).orElse("(?i)^(leader|master|primary)$"), 0)));
   }
 
   static LogLines lines(YamlFields root) {
@@ -67,6 +68,6 @@ final class ServerLogFormatParser {
   }
 
   private static List<Pattern> patterns(YamlFields root, String key) {
-    return root.texts(key).stream().map(text -> root.pattern(key, text, 0)).toList();
+    return root.strings(key).stream().map(text -> root.pattern(key, text, 0)).toList();
   }
 }

@@ -55,10 +55,10 @@ public final class StoreDescriptionParser {
   private final ComposeSelectionParser compose;
   private final List<RoleDescription> roles;
 
-  private StoreDescriptionParser(YamlFields written, Path folder, StoreChoices choices) {
-    written.requireKnownKeys(KEYS);
-    DescriptionVariables variables = DescriptionVariables.parse(written, choices.variables());
-    root = written.part("the file", variables.fill(written.file(), written.mapping()));
+  private StoreDescriptionParser(YamlFields rawFields, Path folder, StoreChoices choices) {
+    rawFields.requireKnownKeys(KEYS);
+    DescriptionVariables variables = DescriptionVariables.parse(rawFields, choices.variables());
+    root = rawFields.section("the file", variables.fill(rawFields.file(), rawFields.mapping()));
     context =
         new DescriptionContext(
             name(root), folder, variables, RequestDescriptionParser.of(root, folder));
@@ -67,6 +67,8 @@ public final class StoreDescriptionParser {
   }
 
   /**
+   * Reads a description from a file.
+   *
    * @throws MalformedYamlException with a one-line message if the file is not a store description
    */
   public static StoreDescription read(Path path) throws IOException {
@@ -75,23 +77,29 @@ public final class StoreDescriptionParser {
   }
 
   /**
-   * @param file name of the description, for messages
-   * @param folder in which the store's commands run
-   * @throws IllegalArgumentException with one clear line if the choices or the order of the start
-   *     are impossible
+   * Parses the content of a description.
+   *
+   * @param file the name of the description, for messages
+   * @param folder the folder in which the store's commands run
+   * @throws IllegalArgumentException with a one-line message if the choices or the start order are
+   *     impossible
    */
   public static StoreDescription read(String file, String text, Path folder, StoreChoices choices) {
     String needs = "a store description needs 'command', 'read' and 'write'";
     YamlFields root =
         YamlFields.of(
-            file, YamlParser.read(file, text, needs), "the file", StoreDescriptionParser::unknown);
+            file,
+            YamlParser.read(file, text, needs),
+            "the file",
+            StoreDescriptionParser::unknownKeyMessage);
     return new StoreDescriptionParser(root, folder, choices).description(text);
   }
 
   /**
-   * Parses a description again, with other variables or numbers of nodes.
+   * Parses a description again, with other variables or node counts.
    *
-   * @throws IllegalArgumentException with one clear line if it has a mistake with these
+   * @throws IllegalArgumentException with a one-line message if the description is invalid with
+   *     these choices
    */
   public static StoreDescription reread(StoreDescription store, StoreChoices choices) {
     StoreDescription.Source source = store.source();
@@ -106,7 +114,7 @@ public final class StoreDescriptionParser {
     return read(source.file(), source.text(), source.folder(), choices);
   }
 
-  private static String unknown(String word, Collection<String> known) {
+  private static String unknownKeyMessage(String word, Collection<String> known) {
     return ClosestMatch.of(word, known)
         .map(match -> "unknown key '%s'; did you mean '%s'?".formatted(word, match))
         .orElseGet(
@@ -136,7 +144,7 @@ public final class StoreDescriptionParser {
     StoreDescription store =
         new StoreDescription(
             source,
-            context.store(),
+            context.storeName(),
             roles,
             clients,
             promises,
@@ -150,18 +158,19 @@ public final class StoreDescriptionParser {
                 promises.survivesEmptyDisk()),
             ServerDescriptionParser.duration(root, "takeover", Cluster.USUAL_TAKEOVER),
             compose.leftOut(services),
-            new StoreDescription.ForSuites(
-                Quarantine.inDescription(root, context.store()), context.variables().varied()));
+            new StoreDescription.SuiteSettings(
+                Quarantine.inDescription(root, context.storeName()),
+                context.variables().variedVariables()));
     requireWorkload(store);
-    requireRolesFit();
-    List<StartOrder.Stage> unused = StartOrder.of(store); // refuses a cycle
+    requireConsistentRoles();
+    List<StartOrder.Stage> unused = StartOrder.of(store); // Rejects a cycle in the start order.
     return store;
   }
 
-  /** The placeholders that all of some roles have. */
-  private Placeholders placeholders(Predicate<RoleDescription> wanted) {
+  /** The placeholders that all selected roles have in common. */
+  private Placeholders placeholders(Predicate<RoleDescription> roleFilter) {
     List<List<String>> ports =
-        roles.stream().filter(wanted).map(StoreDescriptionParser::ports).toList();
+        roles.stream().filter(roleFilter).map(StoreDescriptionParser::ports).toList();
     return new Placeholders(
         ports.getFirst().stream()
             .filter(port -> ports.stream().allMatch(each -> each.contains(port)))
@@ -169,10 +178,10 @@ public final class StoreDescriptionParser {
         roles.stream()
             .filter(role -> !role.name().isEmpty())
             .flatMap(role -> {
-              Placeholders places = new Placeholders(ports(role), List.of());
+              Placeholders rolePlaceholders = new Placeholders(ports(role), List.of());
               return Stream.concat(
-                  places.ofRole(role.name(), role.server().member().isPresent()).stream(),
-                  role.nodes().stream().flatMap(places::ofNode));
+                  rolePlaceholders.ofRole(role.name(), role.server().member().isPresent()).stream(),
+                  role.nodes().stream().flatMap(rolePlaceholders::ofNode));
             })
             .toList());
   }
@@ -183,12 +192,12 @@ public final class StoreDescriptionParser {
 
   private List<SetupStep> setup() {
     List<SetupStep> steps = new ArrayList<>();
-    List<String> started =
+    List<String> runningRoles =
         roles.stream()
             .filter(role -> role.role().use() != NodeRole.Use.SPARE && !role.start().isJob())
             .map(RoleDescription::name)
             .toList();
-    for (YamlFields step : root.parts(SETUP)) {
+    for (YamlFields step : root.sections(SETUP)) {
       step.requireKnownKeys(
           "role", "each", "within", "command", "http", "grpc", "headers", "body", "ok");
       if (step.has("ok") && !step.has("http") && !step.has("grpc")) {
@@ -196,8 +205,8 @@ public final class StoreDescriptionParser {
             "ok", "is only for 'http' and 'grpc'; a command succeeds with the exit code 0");
       }
       String name =
-          step.text("role").isPresent()
-              ? names(step, "role", "role", started).getFirst()
+          step.string("role").isPresent()
+              ? validatedNames(step, "role", "role", runningRoles).getFirst()
               : roles.stream()
                   .filter(role -> role.role().servesClients())
                   .findFirst()
@@ -212,8 +221,9 @@ public final class StoreDescriptionParser {
               name,
               step.flag("each"),
               context
-                  .requests()
-                  .step(step, placeholders(role -> role.name().equals(name)).ofCommand(hasMembers)),
+                  .requestParser()
+                  .setupStep(
+                      step, placeholders(role -> role.name().equals(name)).ofCommand(hasMembers)),
               ServerDescriptionParser.duration(step, "within", Duration.ZERO)));
     }
     return steps;
@@ -221,11 +231,11 @@ public final class StoreDescriptionParser {
 
   private void requireWorkload(StoreDescription store) {
     StoreWorkloads workloads = new StoreWorkloads(store);
-    // The usual one first, since finding out about the others takes time.
-    if (workloads.has("read-write") || workloads.names().findAny().isPresent()) {
+    // Check the most common workload first, since checking the others takes time.
+    if (workloads.canRun("read-write") || workloads.names().findAny().isPresent()) {
       return;
     }
-    Optional<String> unconfined = workloads.unconfined().findFirst();
+    Optional<String> unconfined = workloads.unconfinedReasons().findFirst();
     if (unconfined.isPresent()) {
       throw root.error(unconfined.get() + "; add it, or let Minos start the servers");
     }
@@ -244,7 +254,7 @@ public final class StoreDescriptionParser {
     return roles.getFirst().start().attached().isPresent();
   }
 
-  private void requireRolesFit() {
+  private void requireConsistentRoles() {
     if (roles.stream().map(role -> role.start().attached().map(Object::getClass)).distinct().count()
         > 1) {
       throw root.error(
@@ -252,13 +262,13 @@ public final class StoreDescriptionParser {
           "has only some roles with 'attach', or with different kinds of it; attach all in the same"
               + " way");
     }
-    List<RoleDescription> changing =
+    List<RoleDescription> rolesWithMembers =
         roles.stream()
             .filter(role ->
                 role.role().use() == NodeRole.Use.SERVER && role.requests().members().isPresent())
             .toList();
-    if (changing.size() > 1) {
-      throw changing
+    if (rolesWithMembers.size() > 1) {
+      throw rolesWithMembers
           .get(1)
           .keys()
           .error(
@@ -277,7 +287,8 @@ public final class StoreDescriptionParser {
     }
     for (RoleDescription role : roles) {
       if (role.start().joins().isPresent()
-          && changing.stream().noneMatch(it -> role.start().joins().get().equals(it.name()))) {
+          && rolesWithMembers.stream()
+              .noneMatch(it -> role.start().joins().get().equals(it.name()))) {
         throw role.keys()
             .error(
                 "joins", "names a role without 'members', which says how a node joins; add that");
@@ -301,16 +312,17 @@ public final class StoreDescriptionParser {
   }
 
   /**
-   * The values of a key, each of which must be one of some names.
+   * Returns the values of a key, and checks that each is a known name.
    *
-   * @param what such a name stands for, such as {@code role}
+   * @param what the kind of name for error messages, such as {@code role}
    */
-  static List<String> names(YamlFields part, String key, String what, List<String> known) {
-    for (String name : part.texts(key)) {
+  static List<String> validatedNames(
+      YamlFields section, String key, String what, List<String> known) {
+    for (String name : section.strings(key)) {
       if (!known.contains(name)) {
-        throw part.error(key, "has an " + ClosestMatch.unknownMessage(what, name, known));
+        throw section.error(key, "has an " + ClosestMatch.unknownMessage(what, name, known));
       }
     }
-    return part.texts(key);
+    return section.strings(key);
   }
 }

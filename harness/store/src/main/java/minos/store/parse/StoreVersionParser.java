@@ -17,60 +17,62 @@ import minos.yaml.YamlFields;
 import minos.yaml.YamlNode;
 
 /**
- * Parses the versions of a store. Each has the keys of the file, except for those that it sets
- * itself.
+ * Parses the versions of a store. Each version inherits the keys of the file, except for those that
+ * it sets itself.
  *
  * @param root the keys of a role
- * @param services of a compose file, whose image versions have unless they set their own
+ * @param services the compose services, whose image a version uses unless it sets its own
  */
 record StoreVersionParser(
     YamlFields root,
     DescriptionContext context,
     List<ComposeService> services,
-    List<String> ofRoles) {
+    List<String> rolePlaceholders) {
   static final List<String> KEYS = List.of("versions", "downgrade");
 
   /** The key below {@code start} that sets the versions at the beginning of a run. */
-  static final String AT_START = "versions";
+  static final String INITIAL_VERSIONS_KEY = "versions";
 
   static final List<String> IMAGE_KEYS = List.of("image", "build");
 
   private static final String ENVIRONMENT = "environment";
-  private static final List<String> OWN_KEYS =
+  private static final List<String> PER_VERSION_KEYS =
       List.of("command", "arguments", "image", "build", ENVIRONMENT, FileTemplateParser.KEY);
   private static final Pattern NAME = Pattern.compile("[A-Za-z0-9][A-Za-z0-9._-]{0,39}");
 
   StoreVersions versions() {
-    String store = context.store();
+    String store = context.storeName();
     if (!root.has("versions")) {
       return new StoreVersions(List.of(version("", root, store)), List.of(""), false);
     }
-    YamlFields part = root.part("versions");
+    YamlFields section = root.section("versions");
     List<StoreVersion> versions = new ArrayList<>();
-    for (Map.Entry<String, YamlNode.Entry> each : part.mapping().keys().entrySet()) {
+    for (Map.Entry<String, YamlNode.Entry> each : section.mapping().keys().entrySet()) {
       String name = each.getKey();
       if (!NAME.matcher(name).matches()) {
-        throw part.error(name, "is not a name of letters, digits, dots, - and _");
+        throw section.error(name, "is not a name of letters, digits, dots, - and _");
       }
-      YamlFields own = root.part(name, keys(each.getValue().value()));
-      own.requireKnownKeys(OWN_KEYS);
-      String image = hasImage(own) ? store + "-" + name : store;
-      versions.add(version(name, combined(root, own), image));
+      YamlFields versionKeys = root.section(name, keys(each.getValue().value()));
+      versionKeys.requireKnownKeys(PER_VERSION_KEYS);
+      String image = hasImage(versionKeys) ? store + "-" + name : store;
+      versions.add(version(name, combined(root, versionKeys), image));
     }
     if (versions.size() < 2) {
       throw root.error("versions", "needs at least two versions, the oldest first");
     }
     return new StoreVersions(
-        versions, atStart(versions), ServerDescriptionParser.isAlways(root, "downgrade", "always"));
+        versions,
+        initialVersions(versions),
+        ServerDescriptionParser.isAlways(root, "downgrade", "always"));
   }
 
   private StoreVersion version(String name, YamlFields keys, String image) {
-    Optional<StoreImage> own = image(keys, image, context.folder());
+    Optional<StoreImage> ownImage = image(keys, image, context.folder());
     return new StoreVersion(
         name,
-        new ServerDescriptionParser(keys, services, ofRoles)
-            .description(context, own.isPresent() || !services.isEmpty()),
-        own);
+        new ServerDescriptionParser(keys, services, rolePlaceholders)
+            .description(context, ownImage.isPresent() || !services.isEmpty()),
+        ownImage);
   }
 
   /** Returns the keys of a version; a single value is its command. */
@@ -89,31 +91,34 @@ record StoreVersionParser(
    * Combines outer keys with those of a version or a role, which take precedence; the environment
    * variables of both apply.
    */
-  static YamlFields combined(YamlFields root, YamlFields own) {
+  static YamlFields combined(YamlFields root, YamlFields overrides) {
     Map<String, YamlNode.Entry> keys = new LinkedHashMap<>(root.mapping().keys());
-    if (hasImage(own)) {
+    if (hasImage(overrides)) {
       IMAGE_KEYS.forEach(keys::remove);
     }
-    keys.putAll(own.mapping().keys());
+    keys.putAll(overrides.mapping().keys());
     Map<String, YamlNode.Entry> variables = new LinkedHashMap<>();
-    for (YamlFields fields : List.of(root, own)) {
-      for (YamlFields part : fields.parts(ENVIRONMENT)) {
-        variables.putAll(part.mapping().keys());
+    for (YamlFields fields : List.of(root, overrides)) {
+      for (YamlFields section : fields.sections(ENVIRONMENT)) {
+        variables.putAll(section.mapping().keys());
       }
     }
     if (!variables.isEmpty()) {
-      int line = own.line(ENVIRONMENT);
+      int line = overrides.line(ENVIRONMENT);
       keys.put(ENVIRONMENT, new YamlNode.Entry(line, new YamlNode.Mapping(line, variables)));
     }
     return new YamlFields(
-        root.file(), new YamlNode.Mapping(own.mapping().line(), keys), root.unknown());
+        root.file(),
+        new YamlNode.Mapping(overrides.mapping().line(), keys),
+        root.unknownKeyMessage());
   }
 
   /** The list {@code versions} below {@code start}, or the first version for all. */
-  private List<String> atStart(List<StoreVersion> versions) {
+  private List<String> initialVersions(List<StoreVersion> versions) {
     List<String> known = versions.stream().map(StoreVersion::name).toList();
-    return root.parts("start").stream()
-        .map(start -> StoreDescriptionParser.names(start, AT_START, "version", known))
+    return root.sections("start").stream()
+        .map(start ->
+            StoreDescriptionParser.validatedNames(start, INITIAL_VERSIONS_KEY, "version", known))
         .filter(names -> !names.isEmpty())
         .findFirst()
         .orElse(known.subList(0, 1));
@@ -123,11 +128,11 @@ record StoreVersionParser(
    * Returns the image that {@code build} or {@code image} defines; both may name a folder with a
    * Dockerfile.
    *
-   * @param store name of the store, after which an image is called that is built
+   * @param store the name of the store, from which the name of a built image is derived
    */
   private static Optional<StoreImage> image(YamlFields root, String store, Path folder) {
-    Optional<String> image = root.text("image");
-    Optional<String> build = root.text("build");
+    Optional<String> image = root.string("image");
+    Optional<String> build = root.string("build");
     if (image.isPresent() && build.isPresent()) {
       throw root.error("build", "and 'image' exclude each other; keep one");
     }

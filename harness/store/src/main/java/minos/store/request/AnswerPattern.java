@@ -12,10 +12,10 @@ import java.util.regex.Pattern;
  */
 public record AnswerPattern(
     Optional<Integer> status, Optional<Pattern> has, Optional<Pattern> lacks) {
-  boolean fits(RequestResult.Answer answer) {
+  boolean matches(RequestResult.Answer answer) {
     return status.map(it -> it == answer.status()).orElse(true)
-        && has.map(answer::holds).orElse(true)
-        && !lacks.map(answer::holds).orElse(false);
+        && has.map(answer::contains).orElse(true)
+        && !lacks.map(answer::contains).orElse(false);
   }
 
   boolean needsText() {

@@ -1,6 +1,6 @@
 package minos.store.request;
 
-import static minos.external.UserProgram.quoted;
+import static minos.external.UserProgram.abbreviate;
 import static minos.json.JsonTrees.JSON;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -33,8 +33,10 @@ public final class ClientProgramProtocol {
    */
   public record Result(long id, Op.Type type, JsonNode value, String error) {
     /** Rejects the result of a read without a value, because it would look like a missing key. */
-    public void requireFits(Op op) throws Malformed {
-      if (type == Op.Type.OK && StoreOperations.result(op).isRequired() && value.isMissingNode()) {
+    public void requireValidFor(Op op) throws Malformed {
+      if (type == Op.Type.OK
+          && StoreOperations.resultKind(op).isRequired()
+          && value.isMissingNode()) {
         throw new Malformed(
             "answered %s with ok and no \"value\"; write null if there is none"
                 .formatted(StoreOperations.name(op)));
@@ -42,13 +44,13 @@ public final class ClientProgramProtocol {
     }
 
     /**
-     * The value of the operation's completion. Where Minos expects numbers, they may be in
-     * quotation marks.
+     * The value of the operation's completion. Where Minos expects numbers, it also accepts them as
+     * strings.
      */
     public @Nullable Object historyValue(Op op) {
-      return switch (StoreOperations.result(op)) {
+      return switch (StoreOperations.resultKind(op)) {
         case NONE -> op.value();
-        case NUMBER, LIST -> plain(value);
+        case NUMBER, LIST -> toHistoryValue(value);
         case JSON, OPTIONAL -> value.isMissingNode() ? op.value() : UserProgram.value(value);
       };
     }
@@ -72,19 +74,20 @@ public final class ClientProgramProtocol {
   }
 
   /** Encodes a value as JSON. */
-  public static String text(@Nullable Object value) {
+  public static String toJson(@Nullable Object value) {
     return value == null || value instanceof Long
         ? String.valueOf(value)
         : JSON.valueToTree(value).toString();
   }
 
-  public static Result result(String line) throws Malformed {
+  public static Result parseResult(String line) throws Malformed {
     JsonNode result = JsonTrees.tryParse(line).orElse(null);
     if (result == null) {
-      throw new Malformed("wrote '" + quoted(line) + "', which is not JSON; log to standard error");
+      throw new Malformed(
+          "wrote '" + abbreviate(line) + "', which is not JSON; log to standard error");
     }
     if (!result.path("id").isIntegralNumber()) {
-      throw new Malformed("wrote '" + quoted(line) + "' without the id of a request");
+      throw new Malformed("wrote '" + abbreviate(line) + "' without the id of a request");
     }
     return new Result(
         result.get("id").longValue(),
@@ -100,16 +103,21 @@ public final class ClientProgramProtocol {
       case "info" -> Op.Type.INFO;
       default ->
           throw new Malformed(
-              "wrote '" + quoted(line) + "'; its \"type\" must be \"ok\", \"fail\" or \"info\"");
+              "wrote '"
+                  + abbreviate(line)
+                  + "'; its \"type\" must be \"ok\", \"fail\" or \"info\"");
     };
   }
 
   /** Converts the elements of an array to values for the history. */
   static List<@Nullable Object> list(JsonNode array) {
-    return array.valueStream().<@Nullable Object>map(ClientProgramProtocol::plain).toList();
+    return array
+        .valueStream()
+        .<@Nullable Object>map(ClientProgramProtocol::toHistoryValue)
+        .toList();
   }
 
-  private static @Nullable Object plain(JsonNode value) {
+  private static @Nullable Object toHistoryValue(JsonNode value) {
     if (value.isArray()) {
       return list(value);
     }

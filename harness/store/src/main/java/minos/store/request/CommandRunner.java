@@ -24,10 +24,10 @@ import minos.process.OrphanProcessKiller;
  */
 record CommandRunner(Path folder) {
   /** How long to wait for the output of a command after the command has ended. */
-  private static final Duration OUTPUT_LIMIT = Duration.ofSeconds(2);
+  private static final Duration OUTPUT_TIMEOUT = Duration.ofSeconds(2);
 
   /** Runs a command in a folder; after the time limit, kills it with its child processes. */
-  RequestResult run(List<String> words, Duration limit) {
+  RequestResult run(List<String> words, Duration timeout) {
     Process process;
     try {
       process =
@@ -37,19 +37,19 @@ record CommandRunner(Path folder) {
     }
     try {
       process.getOutputStream().close();
-      CompletableFuture<String> text = reading(process.getInputStream());
-      CompletableFuture<String> errors = reading(process.getErrorStream());
-      if (!process.waitFor(limit.toMillis(), TimeUnit.MILLISECONDS)) {
-        if (text.isCompletedExceptionally()) {
-          return failure(text.exceptionNow()); // It has ignored that its output was closed.
+      CompletableFuture<String> stdout = readAsync(process.getInputStream());
+      CompletableFuture<String> stderr = readAsync(process.getErrorStream());
+      if (!process.waitFor(timeout.toMillis(), TimeUnit.MILLISECONDS)) {
+        if (stdout.isCompletedExceptionally()) {
+          return failure(stdout.exceptionNow()); // It has ignored that its output was closed.
         }
-        return new RequestResult.NoAnswer(RequestSender.silence(limit));
+        return new RequestResult.NoAnswer(RequestSender.timeoutMessage(timeout));
       }
-      long millis = OUTPUT_LIMIT.toMillis();
+      long millis = OUTPUT_TIMEOUT.toMillis();
       return new RequestResult.Answer(
           process.exitValue(),
-          text.get(millis, TimeUnit.MILLISECONDS),
-          errors.get(millis, TimeUnit.MILLISECONDS));
+          stdout.get(millis, TimeUnit.MILLISECONDS),
+          stderr.get(millis, TimeUnit.MILLISECONDS));
     } catch (TimeoutException e) {
       return new RequestResult.NoAnswer(
           "it has ended, but left a program that keeps its output open; redirect the output of that"
@@ -72,7 +72,7 @@ record CommandRunner(Path folder) {
         : new RequestResult.NoAnswer(cause.toString());
   }
 
-  private static CompletableFuture<String> reading(InputStream stream) {
+  private static CompletableFuture<String> readAsync(InputStream stream) {
     return CompletableFuture.supplyAsync(
         () -> {
           try (stream) {

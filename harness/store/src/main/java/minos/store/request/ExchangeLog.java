@@ -18,37 +18,42 @@ public final class ExchangeLog {
   private final List<String> entries = new ArrayList<>();
 
   /**
+   * Creates an empty log.
+   *
    * @param lengthMax how many characters to keep of a URL, a body, a command or an output
    */
   public ExchangeLog(int lengthMax) {
     this.lengthMax = lengthMax;
   }
 
-  void sent(String method, String url, Optional<String> body) {
-    entries.add(method + part(" ", url) + part(" ", body.orElse("")));
+  void recordRequest(String method, String url, Optional<String> body) {
+    entries.add(method + prefixedExcerpt(" ", url) + prefixedExcerpt(" ", body.orElse("")));
   }
 
-  void ran(List<String> command) {
-    entries.add(part("", String.join(" ", command)));
+  void recordCommand(List<String> command) {
+    entries.add(prefixedExcerpt("", String.join(" ", command)));
   }
 
-  void redirected(int status, URI target) {
-    entries.add("redirected " + status + part(" to ", target.toString()));
+  void recordRedirect(int status, URI target) {
+    entries.add("redirected " + status + prefixedExcerpt(" to ", target.toString()));
   }
 
-  void answered(RequestResult.Answer answer) {
+  void recordAnswer(RequestResult.Answer answer) {
     entries.add(
         "answered "
             + answer.status()
-            + part(": ", answer.text())
-            + part("\nstderr: ", answer.errors()));
+            + prefixedExcerpt(": ", answer.text())
+            + prefixedExcerpt("\nstderr: ", answer.errors()));
   }
 
-  private String part(String prefix, String text) {
+  private String prefixedExcerpt(String prefix, String text) {
     return text.isBlank() ? "" : prefix + shortened(text, lengthMax).stripTrailing();
   }
 
-  /** The dots let {@link minos.cluster.Secrets} recognize a secret that was cut in two. */
+  /**
+   * Truncates a string. The appended dots let {@link minos.cluster.Secrets} recognize a secret that
+   * was cut in two.
+   */
   static String shortened(String text, int lengthMax) {
     if (text.length() <= lengthMax) {
       return text;

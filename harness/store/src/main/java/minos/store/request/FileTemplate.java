@@ -9,40 +9,43 @@ import java.util.regex.Pattern;
 import minos.host.ServerFile;
 
 /**
- * A file that each server gets, with placeholders. Those of shells, such as <code>${home}</code>,
- * remain, and <code>{{name}}</code> becomes <code>{name}</code>.
+ * A file with placeholders that each server gets. Shell variables such as <code>${home}</code> are
+ * left alone, and <code>{{name}}</code> becomes <code>{name}</code>.
  *
- * @param target in the data folder, or an absolute path in a container
+ * @param target a path in the data folder, or an absolute path in a container
  */
 public record FileTemplate(String target, String text) {
   private static final Pattern BRACES =
       Pattern.compile("\\{(\\{[a-z][\\w.|+;/-]*\\})\\}|(?<!\\$)\\{[a-z][\\w.|+;/-]*(?:\\| )?\\}");
 
-  /** The placeholders of a line, as texts of their own. */
+  /** The placeholders in a line, each as a separate template. */
   public static List<TextTemplate> placeholders(String line) {
     return BRACES
         .matcher(line)
         .results()
-        .filter(found -> found.group(1) == null)
-        .map(found -> new TextTemplate(found.group()))
+        .filter(match -> match.group(1) == null)
+        .map(match -> new TextTemplate(match.group()))
         .toList();
   }
 
   public String fill(Map<String, String> values) {
     return BRACES
         .matcher(text)
-        .replaceAll(found ->
+        .replaceAll(match ->
             Matcher.quoteReplacement(
-                found.group(1) != null
-                    ? found.group(1)
-                    : new TextTemplate(found.group()).fill(values)));
+                match.group(1) != null
+                    ? match.group(1)
+                    : new TextTemplate(match.group()).fill(values)));
   }
 
-  /** The file for a server with this data folder; a script can be executed. */
+  /**
+   * Creates the file for a server with this data folder; a script with a shebang line is made
+   * executable.
+   */
   public ServerFile file(Path data, PlaceholderValues values) {
     return new ServerFile(
         data.resolve(target),
-        () -> fill(values.texts()).getBytes(StandardCharsets.UTF_8),
+        () -> fill(values.asStrings()).getBytes(StandardCharsets.UTF_8),
         text.startsWith("#!"));
   }
 }

@@ -13,18 +13,18 @@ public final class KeysInValues {
   private KeysInValues() {}
 
   /** Whether the value of an invocation names all objects that it touches. */
-  public static boolean areIn(Op op) {
+  public static boolean hasKeysInValue(Op op) {
     String object = StoreOperations.object(op);
     return switch (op.f()) {
       case "txn", "send", "send-commit", "send-abort", "poll" ->
-          StoreOperations.OBJECTS.contains(object);
+          StoreOperations.BUILT_IN_OBJECTS.contains(object);
       case "transfer" -> object.equals("bank");
       case "inc", "read" -> object.equals("monotonic");
       default -> false;
     };
   }
 
-  /** Whether it reads all accounts of a bank, which only its result names. */
+  /** Whether the operation reads all accounts of a bank, so that only its result names the keys. */
   public static boolean readsAllAccounts(Op op) {
     return op.f().equals("read") && StoreOperations.object(op).equals("bank");
   }
@@ -32,7 +32,7 @@ public final class KeysInValues {
   /** Replaces each key in the value or in the result of an operation. */
   public static @Nullable Object replace(
       Op op, @Nullable Object value, UnaryOperator<Object> replacement) {
-    if (value == null || !(areIn(op) || readsAllAccounts(op))) {
+    if (value == null || !(hasKeysInValue(op) || readsAllAccounts(op))) {
       return value;
     }
     if (value instanceof Map<?, ?> fields) {
@@ -64,12 +64,12 @@ public final class KeysInValues {
   }
 
   private static @Nullable Object replaceAt(
-      @Nullable Object list, int place, UnaryOperator<Object> replacement) {
-    if (!(list instanceof List<?> elements) || elements.size() <= place) {
+      @Nullable Object list, int index, UnaryOperator<Object> replacement) {
+    if (!(list instanceof List<?> elements) || elements.size() <= index) {
       return list;
     }
     List<@Nullable Object> copy = new ArrayList<>(elements);
-    copy.set(place, replaceOne(copy.get(place), replacement));
+    copy.set(index, replaceOne(copy.get(index), replacement));
     return copy;
   }
 

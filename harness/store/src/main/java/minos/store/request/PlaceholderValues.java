@@ -8,38 +8,39 @@ import java.util.stream.Stream;
 /**
  * The values of the placeholders for one server.
  *
- * @param lists of servers, such as {@code members}
+ * @param lists the placeholders whose values are lists of servers, such as {@code members}
  */
-public record PlaceholderValues(Map<String, String> single, Map<String, List<String>> lists) {
+public record PlaceholderValues(Map<String, String> scalars, Map<String, List<String>> lists) {
 
   /**
-   * Lists are joined by commas, and by blanks if their name ends with {@code ...}, or by what
-   * follows a bar.
+   * Returns all values as strings. A list is joined by commas for {@code members}, by spaces for
+   * {@code members...}, and by the given separator for {@code members|;}.
    */
-  public Map<String, String> texts() {
+  public Map<String, String> asStrings() {
     Map<String, String> texts = new HashMap<>();
     lists.forEach((name, list) -> {
       texts.put(name, String.join(",", list));
-      texts.put(name + Placeholders.APART, String.join(" ", list));
+      texts.put(name + Placeholders.SPREAD_SUFFIX, String.join(" ", list));
       TextTemplate.SEPARATORS
           .chars()
           .mapToObj(Character::toString)
-          .forEach(by -> texts.put(name + "|" + by, String.join(by, list)));
+          .forEach(separator -> texts.put(name + "|" + separator, String.join(separator, list)));
     });
-    texts.putAll(single);
+    texts.putAll(scalars);
     return texts;
   }
 
   /**
-   * Fills in the words of a command; a word such as {@code {members...}} becomes one for each
+   * Fills in the words of a command; a word such as {@code {members...}} expands to one word per
    * server.
    */
-  public List<String> words(List<TextTemplate> templates) {
-    Map<String, String> texts = texts();
+  public List<String> fillWords(List<TextTemplate> templates) {
+    Map<String, String> texts = asStrings();
     return templates.stream()
         .flatMap(word ->
             lists.entrySet().stream()
-                .filter(list -> word.text().equals("{" + list.getKey() + Placeholders.APART + "}"))
+                .filter(list ->
+                    word.text().equals("{" + list.getKey() + Placeholders.SPREAD_SUFFIX + "}"))
                 .findFirst()
                 .map(list -> list.getValue().stream())
                 .orElseGet(() -> Stream.of(word.fill(texts))))

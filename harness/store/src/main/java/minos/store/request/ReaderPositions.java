@@ -5,41 +5,45 @@ import minos.generate.Generator.Invocation;
 import minos.history.Op;
 
 /**
- * The workloads whose readers have positions, which Minos keeps for them, so that a store gets
- * plain requests.
+ * The workloads whose readers have positions. Minos tracks the positions, so that the store gets
+ * stateless requests.
  */
 public final class ReaderPositions {
-  public static final String LOGS = "kafka";
-  public static final String LOG_TRANSACTIONS = "kafka-txn";
-  public static final String WATCHES = "watch";
+  public static final String LOG_WORKLOAD = "kafka";
+  public static final String LOG_TXN_WORKLOAD = "kafka-txn";
+  public static final String WATCH_WORKLOAD = "watch";
 
   private ReaderPositions() {}
 
-  /** An example of what the store gets for an operation of a workload. */
-  public static Op sent(Op op, String workload) {
-    if ((workload.equals(LOGS) || workload.equals(LOG_TRANSACTIONS))
+  /** Returns an example of the request that the store receives for an operation of a workload. */
+  public static Op exampleRequest(Op op, String workload) {
+    if ((workload.equals(LOG_WORKLOAD) || workload.equals(LOG_TXN_WORKLOAD))
         && !op.f().startsWith("send")) {
       return poll(op, Map.of("0", 0L));
     }
-    return workload.equals(WATCHES) && op.f().startsWith("watch") ? watch(op, 0) : op;
+    return workload.equals(WATCH_WORKLOAD) && op.f().startsWith("watch") ? watch(op, 0) : op;
   }
 
   /**
-   * @param offsets of the first wanted message, by log
+   * Creates a poll request for an operation.
+   *
+   * @param offsets the offset of the first wanted message, by log
    */
-  public static Op poll(Op cause, Map<String, Long> offsets) {
-    return like(cause, "poll", offsets);
+  public static Op poll(Op original, Map<String, Long> offsets) {
+    return derivedOp(original, "poll", offsets);
   }
 
   /**
-   * @param after the revision of the last change that is not wanted
+   * Creates a watch request for an operation.
+   *
+   * @param after only changes after this revision are wanted
    */
-  public static Op watch(Op cause, long after) {
-    return like(cause, "watch", after);
+  public static Op watch(Op original, long after) {
+    return derivedOp(original, "watch", after);
   }
 
-  private static Op like(Op cause, String f, Object value) {
-    return new Invocation(f, null, value, cause.extra())
-        .op(cause.index(), cause.time(), cause.process());
+  private static Op derivedOp(Op original, String f, Object value) {
+    return new Invocation(f, null, value, original.extra())
+        .op(original.index(), original.time(), original.process());
   }
 }

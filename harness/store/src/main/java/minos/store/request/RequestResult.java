@@ -7,7 +7,7 @@ import java.util.stream.Collectors;
 
 /** The result of a single attempt to send a request. */
 public sealed interface RequestResult {
-  int QUOTED_MAX = 300;
+  int QUOTED_CHARS_MAX = 300;
 
   default String inWords() {
     return switch (this) {
@@ -19,10 +19,13 @@ public sealed interface RequestResult {
   }
 
   /**
-   * @param status of HTTP or gRPC, or exit code of a command
-   * @param text body of the response, or standard output
-   * @param errors standard error of a command, or the name and the message of a gRPC status
-   * @param unframedFrom where a response came from that stated no length, so that it may be cut off
+   * An answer from the store.
+   *
+   * @param status the HTTP or gRPC status, or the exit code of a command
+   * @param text the body of the response, or standard output
+   * @param errors the standard error of a command, or the name and message of a gRPC status
+   * @param unframedFrom the URI of the request if the response stated no length, and so may be cut
+   *     off
    */
   record Answer(int status, String text, String errors, Optional<URI> unframedFrom)
       implements RequestResult {
@@ -30,21 +33,21 @@ public sealed interface RequestResult {
       this(status, text, errors, Optional.empty());
     }
 
-    boolean holds(Pattern part) {
-      return part.matcher(text).find() || part.matcher(errors).find();
+    boolean contains(Pattern pattern) {
+      return pattern.matcher(text).find() || pattern.matcher(errors).find();
     }
 
     @Override
     public String toString() {
-      String whole = (text + " " + errors).strip();
+      String output = (text + " " + errors).strip();
       // Python names the error in its last line.
-      String words =
-          whole.startsWith("Traceback (most recent call last)")
-              ? whole.substring(whole.lastIndexOf('\n') + 1)
-              : whole;
-      // Errors stand in sentences and tables, so they have one line.
+      String message =
+          output.startsWith("Traceback (most recent call last)")
+              ? output.substring(output.lastIndexOf('\n') + 1)
+              : output;
+      // Errors appear in sentences and tables, so they must fit on one line.
       String quoted =
-          ExchangeLog.shortened(words, QUOTED_MAX)
+          ExchangeLog.shortened(message, QUOTED_CHARS_MAX)
               .lines()
               .map(String::strip)
               .collect(Collectors.joining(" "));

@@ -27,18 +27,18 @@ import org.jspecify.annotations.Nullable;
  * look wrong. Its methods block, so they must not run on the event loop.
  */
 public final class RequestSender implements AutoCloseable {
-  private static final Duration CONNECT_LIMIT = Duration.ofMillis(500);
+  private static final Duration CONNECT_TIMEOUT = Duration.ofMillis(500);
 
   /**
    * The shortest time limit for a client command, which is long enough for languages that start
    * slowly.
    */
-  private static final Duration COMMAND_LIMIT = Duration.ofSeconds(5);
+  private static final Duration COMMAND_TIMEOUT_MIN = Duration.ofSeconds(5);
 
-  private static final int HOPS_MAX = 3;
+  private static final int REDIRECTS_MAX = 3;
 
   /** The time in which a dying server closes all its sockets, once it has closed one. */
-  private static final Duration DYING = Duration.ofMillis(20);
+  private static final Duration SERVER_EXIT_TIME = Duration.ofMillis(20);
 
   private final CommandRunner commands;
   private final HttpClientPool http;
@@ -46,7 +46,9 @@ public final class RequestSender implements AutoCloseable {
   private @Nullable GrpcClient grpc;
 
   /**
-   * @param folder working directory of commands
+   * Creates a sender without opening any connection.
+   *
+   * @param folder the working directory of commands
    */
   public RequestSender(Path folder, Optional<TlsSettings> tls) {
     this.commands = new CommandRunner(folder);
@@ -55,71 +57,81 @@ public final class RequestSender implements AutoCloseable {
   }
 
   /**
-   * @param patience time limit; commands get at least {@link #COMMAND_LIMIT}
+   * Sends a request once and waits for its result.
+   *
+   * @param timeout the timeout; commands get at least {@link #COMMAND_TIMEOUT_MIN}
    */
-  public RequestResult ask(RequestTemplate request, Map<String, String> places, Duration patience) {
-    return ask(request, places, patience, status -> false, new ExchangeLog(0));
+  public RequestResult ask(
+      RequestTemplate request, Map<String, String> placeholders, Duration timeout) {
+    return ask(request, placeholders, timeout, status -> false, new ExchangeLog(0));
   }
 
   /**
-   * @param follows whether to follow a redirect by 301 or 302
+   * Sends a request and logs it.
+   *
+   * @param followsRedirect decides whether to follow a redirect with status 301 or 302
    */
   private RequestResult ask(
       RequestTemplate request,
-      Map<String, String> places,
-      Duration patience,
-      IntPredicate follows,
+      Map<String, String> placeholders,
+      Duration timeout,
+      IntPredicate followsRedirect,
       ExchangeLog log) {
     return switch (request) {
-      case RequestTemplate.Http call -> send(call, places, patience, follows, log);
-      case RequestTemplate.Grpc call -> send(call, places, patience, log);
+      case RequestTemplate.Http call -> send(call, placeholders, timeout, followsRedirect, log);
+      case RequestTemplate.Grpc call -> send(call, placeholders, timeout, log);
       case RequestTemplate.Command command -> {
-        List<String> words = command.words().stream().map(word -> word.fill(places)).toList();
-        log.ran(words);
-        yield run(words, patience.compareTo(COMMAND_LIMIT) > 0 ? patience : COMMAND_LIMIT);
+        List<String> words = command.words().stream().map(word -> word.fill(placeholders)).toList();
+        log.recordCommand(words);
+        yield run(
+            words, timeout.compareTo(COMMAND_TIMEOUT_MIN) > 0 ? timeout : COMMAND_TIMEOUT_MIN);
       }
     };
   }
 
   /**
-   * Sends the request of an operation, and makes sure that the answer is whole. One that states no
-   * length ends when its connection does, so a kill turns {@code 123} into {@code 12}, or into
-   * nothing, which would mean that the key is absent. The proof is that the server is still up
-   * afterwards; the second answer to a read is not compared, since the first may be the very
-   * violation.
+   * Sends the request of an operation, and makes sure that the answer is complete. An answer that
+   * states no length ends with its connection, so a kill can turn {@code 123} into {@code 12}, or
+   * into nothing, which would mean that the key is absent. Such an answer counts as complete if the
+   * server is still up afterwards. To test that, a read is repeated; its two answers are not
+   * compared, since the first may be the violation.
    */
-  public RequestResult askWhole(
-      RequestDescription call, Map<String, String> places, Duration patience, ExchangeLog log) {
+  public RequestResult askForCompleteAnswer(
+      RequestDescription call,
+      Map<String, String> placeholders,
+      Duration timeout,
+      ExchangeLog log) {
     RequestResult result =
-        ask(call.request(), places, patience, status -> !call.names(status), log);
+        ask(call.request(), placeholders, timeout, status -> !call.definesStatus(status), log);
     if (!(result instanceof RequestResult.Answer answer)) {
       return result;
     }
-    log.answered(answer);
-    // Programs such as curl take a response that ends within its header for an empty one.
-    boolean isSilentRead =
+    log.recordAnswer(answer);
+    // Programs such as curl treat a response that ends within its header as an empty response.
+    boolean isEmptyCommandRead =
         call.request() instanceof RequestTemplate.Command
-            && !call.changes()
+            && !call.mayChangeState()
             && answer.text().isBlank();
-    if ((answer.unframedFrom().isEmpty() && !isSilentRead) || !call.needsText(answer)) {
+    if ((answer.unframedFrom().isEmpty() && !isEmptyCommandRead) || !call.needsText(answer)) {
       return result;
     }
-    boolean isWhole =
-        call.changes()
+    boolean isComplete =
+        call.mayChangeState()
             ? staysUp(answer.unframedFrom().orElseThrow())
-            : ask(call.request(), places, patience) instanceof RequestResult.Answer again
-                && (!isSilentRead || call.isUnderstood(again));
-    return isWhole
+            : ask(call.request(), placeholders, timeout) instanceof RequestResult.Answer again
+                && (!isEmptyCommandRead || call.isUnderstood(again));
+    return isComplete
         ? answer
         : new RequestResult.NoAnswer("the response states no length, and may have been cut off");
   }
 
   private static boolean staysUp(URI server) {
-    Polling.pause(DYING);
+    Polling.pause(SERVER_EXIT_TIME);
     int port =
         server.getPort() >= 0 ? server.getPort() : server.getScheme().equals("https") ? 443 : 80;
     try (Socket socket = new Socket()) {
-      socket.connect(new InetSocketAddress(server.getHost(), port), (int) CONNECT_LIMIT.toMillis());
+      socket.connect(
+          new InetSocketAddress(server.getHost(), port), (int) CONNECT_TIMEOUT.toMillis());
       return true;
     } catch (IOException e) {
       return false;
@@ -128,39 +140,43 @@ public final class RequestSender implements AutoCloseable {
 
   private RequestResult send(
       RequestTemplate.Http call,
-      Map<String, String> places,
-      Duration patience,
-      IntPredicate follows,
+      Map<String, String> placeholders,
+      Duration timeout,
+      IntPredicate followsRedirect,
       ExchangeLog log) {
     try {
-      String url = call.url().fill(places);
-      Optional<String> body = call.body().map(it -> it.fill(places));
-      log.sent(call.method(), url, body);
+      String url = call.url().fill(placeholders);
+      Optional<String> body = call.body().map(it -> it.fill(placeholders));
+      log.recordRequest(call.method(), url, body);
       URI uri = URI.create(url);
       for (int hops = 0; ; hops++) {
-        HttpClientPool.Response response = http.send(request(call, uri, body, places), patience);
-        Optional<URI> onward = onward(response, uri, follows);
-        if (onward.isEmpty() || hops == HOPS_MAX) {
+        HttpClientPool.Response response =
+            http.send(request(call, uri, body, placeholders), timeout);
+        Optional<URI> redirectTarget = redirectTarget(response, uri, followsRedirect);
+        if (redirectTarget.isEmpty() || hops == REDIRECTS_MAX) {
           return new RequestResult.Answer(
               response.status(),
               response.text(),
               "",
               response.isFramed() ? Optional.empty() : Optional.of(uri));
         }
-        uri = onward.get();
-        log.redirected(response.status(), uri);
+        uri = redirectTarget.get();
+        log.recordRedirect(response.status(), uri);
       }
     } catch (IOException | IllegalArgumentException e) {
-      return failure(e, patience);
+      return failure(e, timeout);
     }
   }
 
   private RequestResult send(
-      RequestTemplate.Grpc call, Map<String, String> places, Duration patience, ExchangeLog log) {
+      RequestTemplate.Grpc call,
+      Map<String, String> placeholders,
+      Duration timeout,
+      ExchangeLog log) {
     try {
-      String server = call.server().fill(places);
-      Optional<String> body = call.body().map(it -> it.fill(places));
-      log.sent("gRPC", server + "/" + call.method(), body);
+      String server = call.server().fill(placeholders);
+      Optional<String> body = call.body().map(it -> it.fill(placeholders));
+      log.recordRequest("gRPC", server + "/" + call.method(), body);
       GrpcClient.Response response =
           grpc()
               .send(
@@ -168,17 +184,17 @@ public final class RequestSender implements AutoCloseable {
                       server,
                       call.method(),
                       call.definition(),
-                      withRequestId(call.headers(), places),
+                      withRequestId(call.headers(), placeholders),
                       body.orElse("{}"),
-                      call.changes()),
-                  patience);
+                      call.mayChangeState()),
+                  timeout);
       return new RequestResult.Answer(response.status(), response.json(), response.error());
     } catch (IOException | IllegalArgumentException e) {
-      return failure(e, patience);
+      return failure(e, timeout);
     }
   }
 
-  /** Created late, so that other stores do not load its libraries. */
+  /** Creates the gRPC client lazily, so that other stores do not load its libraries. */
   private synchronized GrpcClient grpc() {
     if (grpc == null) {
       grpc = new GrpcClient(tls);
@@ -186,34 +202,34 @@ public final class RequestSender implements AutoCloseable {
     return grpc;
   }
 
-  private static RequestResult failure(Exception cause, Duration patience) {
+  private static RequestResult failure(Exception cause, Duration timeout) {
     return switch (cause) {
-      case ConnectException e -> new RequestResult.NotSent(words(e));
-      case UnreadableAnswerException e -> new RequestResult.TooLarge(words(e));
-      case SocketTimeoutException e -> new RequestResult.NoAnswer(silence(patience));
-      default -> new RequestResult.NoAnswer(words(cause));
+      case ConnectException e -> new RequestResult.NotSent(messageOf(e));
+      case UnreadableAnswerException e -> new RequestResult.TooLarge(messageOf(e));
+      case SocketTimeoutException e -> new RequestResult.NoAnswer(timeoutMessage(timeout));
+      default -> new RequestResult.NoAnswer(messageOf(cause));
     };
   }
 
-  static String silence(Duration limit) {
+  static String timeoutMessage(Duration limit) {
     return "no answer within "
         + (limit.toMillisPart() == 0 ? limit.toSeconds() + " s" : limit.toMillis() + " ms");
   }
 
-  private static String words(Exception e) {
+  private static String messageOf(Exception e) {
     String message = e.getMessage();
     return message == null || message.isBlank() ? e.toString() : message;
   }
 
   private static HttpClientPool.Request request(
-      RequestTemplate.Http call, URI uri, Optional<String> body, Map<String, String> places) {
+      RequestTemplate.Http call, URI uri, Optional<String> body, Map<String, String> placeholders) {
     return new HttpClientPool.Request(
-        call.method(), uri, withRequestId(call.headersWith(body.orElse("")), places), body);
+        call.method(), uri, withRequestId(call.headersWith(body.orElse("")), placeholders), body);
   }
 
   private static Map<String, String> withRequestId(
-      Map<String, String> headers, Map<String, String> places) {
-    String id = places.getOrDefault(Placeholders.REQUEST_ID, "");
+      Map<String, String> headers, Map<String, String> placeholders) {
+    String id = placeholders.getOrDefault(Placeholders.REQUEST_ID, "");
     Map<String, String> filled = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
     headers.forEach(
         (name, value) -> filled.put(name, value.replace("{" + Placeholders.REQUEST_ID + "}", id)));
@@ -224,17 +240,18 @@ public final class RequestSender implements AutoCloseable {
    * Returns the target of a redirect after which the request may be sent again, because the first
    * server did nothing.
    */
-  private static Optional<URI> onward(
-      HttpClientPool.Response response, URI from, IntPredicate follows) {
+  private static Optional<URI> redirectTarget(
+      HttpClientPool.Response response, URI from, IntPredicate followsRedirect) {
     return switch (response.status()) {
       case 307, 308 -> response.location().map(from::resolve);
-      // These also lead to the result of a change that was made, but not with the same path.
+      // These statuses may also point to the result of a completed change, but then the path
+      // differs.
       case 301, 302 ->
           response
               .location()
               .map(from::resolve)
               .filter(to ->
-                  follows.test(response.status())
+                  followsRedirect.test(response.status())
                       && from.getPath().equals(to.getPath())
                       && !from.equals(to));
       default -> Optional.empty();

@@ -12,7 +12,7 @@ import minos.store.grpc.GrpcMethod;
 public sealed interface RequestTemplate {
   Pattern VALUE_IN_JSON = Pattern.compile("[:,\\[]\\s*\\{value}\\s*[,}\\]]");
 
-  /** The texts of the request that identify the server. */
+  /** The templates in the request that identify the server. */
   List<TextTemplate> destination();
 
   /**
@@ -24,36 +24,41 @@ public sealed interface RequestTemplate {
   }
 
   default boolean contains(String placeholder) {
-    return texts().stream().anyMatch(text -> text.placeholders().contains(placeholder));
+    return templates().stream().anyMatch(text -> text.placeholders().contains(placeholder));
   }
 
-  /** Whether the server gets this argument of an operation; headers have none. */
+  /**
+   * Whether the request passes this argument of an operation to the server; headers cannot contain
+   * arguments.
+   */
   default boolean sends(String argument) {
     return Stream.concat(destination().stream(), body().stream())
         .anyMatch(text -> text.placeholders().contains(argument));
   }
 
-  /** Whether a text at {@code {value}} needs quotation marks, as in <code>{"v": {value}}</code>. */
+  /**
+   * Whether a string at {@code {value}} needs quotation marks, as in <code>{"v": {value}}</code>.
+   */
   default boolean hasValueInJson() {
-    return texts().stream().anyMatch(text -> VALUE_IN_JSON.matcher(text.text()).find());
+    return templates().stream().anyMatch(text -> VALUE_IN_JSON.matcher(text.text()).find());
   }
 
   default Optional<TextTemplate> body() {
     return Optional.empty();
   }
 
-  /** By name. */
+  /** The request headers, by name. */
   default Map<String, String> headers() {
     return Map.of();
   }
 
-  /** All texts of the request that may have placeholders. */
-  default List<TextTemplate> texts() {
+  /** All parts of the request that may contain placeholders. */
+  default List<TextTemplate> templates() {
     return Stream.of(
             destination().stream(),
             body().stream(),
             headers().values().stream().map(TextTemplate::new))
-        .flatMap(texts -> texts)
+        .flatMap(templates -> templates)
         .toList();
   }
 
@@ -91,8 +96,10 @@ public sealed interface RequestTemplate {
   }
 
   /**
-   * @param server its address and port
-   * @param definition empty to ask the server's reflection
+   * A gRPC call.
+   *
+   * @param server the server's address and port
+   * @param definition the method's definition; empty to look it up by server reflection
    */
   record Grpc(
       TextTemplate server,
@@ -100,7 +107,7 @@ public sealed interface RequestTemplate {
       Optional<GrpcMethod> definition,
       Optional<TextTemplate> body,
       Map<String, String> headers,
-      boolean changes)
+      boolean mayChangeState)
       implements RequestTemplate {
     @Override
     public List<TextTemplate> destination() {

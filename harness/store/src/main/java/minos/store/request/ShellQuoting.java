@@ -7,14 +7,14 @@ import java.util.regex.Pattern;
 
 /** Puts values into shell scripts so that the shell takes them as they are. */
 final class ShellQuoting {
-  private static final Pattern PLAIN = Pattern.compile("[\\w./:=,@%+-]+");
+  private static final Pattern NEEDS_NO_QUOTES = Pattern.compile("[\\w./:=,@%+-]+");
   private static final Pattern SHELL = Pattern.compile("(.*/)?(ba|da|a|k|z)?sh");
-  private static final char NONE = ' ';
+  private static final char NO_QUOTE = ' ';
 
   private ShellQuoting() {}
 
   /** Whether the word after these is a script, as after {@code sh -c} or {@code bash -e -c}. */
-  static boolean precedeScript(List<String> words) {
+  static boolean isNextWordScript(List<String> words) {
     return !words.isEmpty()
         && words.getLast().matches("-[a-z]*c[a-z]*")
         && words.reversed().stream()
@@ -30,7 +30,7 @@ final class ShellQuoting {
    * @param before the script up to the value
    */
   static String quote(String value, String before) {
-    if (PLAIN.matcher(value).matches()) {
+    if (NEEDS_NO_QUOTES.matcher(value).matches()) {
       return value;
     }
     String inSingle = value.replace("'", "'\\''");
@@ -46,22 +46,22 @@ final class ShellQuoting {
    * )}.
    */
   private static char openQuote(String script) {
-    Deque<Character> outer = new ArrayDeque<>();
-    char quote = NONE;
+    Deque<Character> enclosingQuotes = new ArrayDeque<>();
+    char quote = NO_QUOTE;
     for (int at = 0; at < script.length(); at++) {
-      char each = script.charAt(at);
-      if (each == quote && quote != NONE) {
-        quote = NONE;
-      } else if (each == '\\' && quote != '\'') {
+      char character = script.charAt(at);
+      if (character == quote && quote != NO_QUOTE) {
+        quote = NO_QUOTE;
+      } else if (character == '\\' && quote != '\'') {
         at++;
-      } else if (each == '('
-          && (quote == NONE || (quote == '"' && script.startsWith("$", at - 1)))) {
-        outer.push(quote);
-        quote = NONE;
-      } else if (quote == NONE && each == ')' && !outer.isEmpty()) {
-        quote = outer.pop();
-      } else if (quote == NONE && (each == '"' || each == '\'')) {
-        quote = each;
+      } else if (character == '('
+          && (quote == NO_QUOTE || (quote == '"' && script.startsWith("$", at - 1)))) {
+        enclosingQuotes.push(quote);
+        quote = NO_QUOTE;
+      } else if (quote == NO_QUOTE && character == ')' && !enclosingQuotes.isEmpty()) {
+        quote = enclosingQuotes.pop();
+      } else if (quote == NO_QUOTE && (character == '"' || character == '\'')) {
+        quote = character;
       }
     }
     return quote;

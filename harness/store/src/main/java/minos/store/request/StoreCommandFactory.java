@@ -10,22 +10,24 @@ import java.util.TreeMap;
 import minos.local.LocalProgram;
 
 /**
- * Creates the commands of a store description. They find the programs in {@link #PROGRAMS} before
- * those of the machine, so that a store can be tested without being installed.
+ * Creates the commands of a store description. They search {@link #PROGRAMS_FOLDER} before the
+ * machine's PATH, so that a store can be tested without being installed.
  */
 public final class StoreCommandFactory {
   /** Folder for programs, beside the description. */
-  public static final String PROGRAMS = ".minos/bin";
+  public static final String PROGRAMS_FOLDER = ".minos/bin";
 
   private static final String PATH = "PATH";
 
   private StoreCommandFactory() {}
 
   /**
-   * @param folder of the description
+   * Creates a command.
+   *
+   * @param folder the folder of the description
    */
   public static LocalProgram of(List<String> words, Path folder, Map<String, String> environment) {
-    Path programs = folder.resolve(PROGRAMS).toAbsolutePath();
+    Path programs = folder.resolve(PROGRAMS_FOLDER).toAbsolutePath();
     if (!Files.isDirectory(programs)) {
       return new LocalProgram(words, folder, environment);
     }
@@ -33,11 +35,11 @@ public final class StoreCommandFactory {
     variables.put(PATH, programs + File.pathSeparator + System.getenv().getOrDefault(PATH, ""));
     variables.putAll(environment);
     // Java looks for a program on its own PATH, not on that of the new process.
-    List<String> found = new ArrayList<>(words);
+    List<String> resolvedWords = new ArrayList<>(words);
     if (!words.isEmpty() && !words.getFirst().contains("/")) {
       Path program = programs.resolve(words.getFirst());
-      found.set(0, Files.isExecutable(program) ? program.toString() : words.getFirst());
+      resolvedWords.set(0, Files.isExecutable(program) ? program.toString() : words.getFirst());
     }
-    return new LocalProgram(found, folder, variables);
+    return new LocalProgram(resolvedWords, folder, variables);
   }
 }

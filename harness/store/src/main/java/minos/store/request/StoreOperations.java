@@ -13,16 +13,17 @@ import minos.run.OperationEffect;
  * What the name of an operation means for the clients of a described store. Any name is allowed.
  */
 public final class StoreOperations {
-  /** The operations whose requests may stand at the top level of a description. */
+  /** The operations whose requests may appear at the top level of a description. */
   public static final List<String> TOP_LEVEL =
       List.of(
           "read", "write", "cas", "delete", "add", "append", "enqueue", "dequeue", "acquire",
           "release", "txn");
 
   /**
-   * The objects of the workloads of Minos; the operations of all others are passed on as they are.
+   * The object kinds of the built-in workloads; operations on any other kind are passed on
+   * unchanged.
    */
-  public static final Set<String> OBJECTS =
+  public static final Set<String> BUILT_IN_OBJECTS =
       Set.of(
           "register",
           "set",
@@ -53,8 +54,8 @@ public final class StoreOperations {
 
   private StoreOperations() {}
 
-  /** What the answer to an operation has if it succeeds. */
-  public enum Result {
+  /** The kind of value that a successful operation returns. */
+  public enum ResultKind {
     NONE,
     NUMBER,
     LIST,
@@ -72,7 +73,7 @@ public final class StoreOperations {
    * read} and {@code write}.
    */
   public static String name(Op op) {
-    if (!OBJECTS.contains(object(op))) {
+    if (!BUILT_IN_OBJECTS.contains(object(op))) {
       return op.f();
     }
     return switch (op.f()) {
@@ -84,17 +85,17 @@ public final class StoreOperations {
 
   /** The kind of object that an operation is about. */
   public static String object(Op op) {
-    String usual =
+    String defaultObject =
         switch (op.f()) {
           case "send", "send-commit", "send-abort", "poll" -> "log";
           case "generate" -> "id";
           default -> "register";
         };
-    return op.extra().getOrDefault("object", usual).toString();
+    return op.extra().getOrDefault("object", defaultObject).toString();
   }
 
-  /** Whether it may take effect once the request is sent. */
-  public static boolean changes(String name) {
+  /** Whether the operation may take effect once its request is sent. */
+  public static boolean mayChangeState(String name) {
     return name.equals("txn")
         || name.equals("send-abort")
         || (!name.equals(Client.STATE) && OperationEffect.of(name, null).changes());
@@ -104,17 +105,17 @@ public final class StoreOperations {
     return !WITHOUT_RESULT.contains(name);
   }
 
-  public static Result result(Op op) {
+  public static ResultKind resultKind(Op op) {
     String name = name(op);
     String object = object(op);
     if (name.equals(Client.STATE)) {
-      return Result.JSON;
+      return ResultKind.JSON;
     }
-    if (!OBJECTS.contains(object)) {
-      return Result.OPTIONAL;
+    if (!BUILT_IN_OBJECTS.contains(object)) {
+      return ResultKind.OPTIONAL;
     }
     if (WITHOUT_RESULT.contains(name)) {
-      return Result.NONE;
+      return ResultKind.NONE;
     }
     return switch (name + " " + object) {
       case "read set",
@@ -124,9 +125,10 @@ public final class StoreOperations {
           "txn register",
           "watch watched",
           "send-commit log" ->
-          Result.LIST;
-      case "read bank", "read monotonic", "inc monotonic", "poll log", "generate id" -> Result.JSON;
-      default -> WITH_NUMBER.contains(name) ? Result.NUMBER : Result.OPTIONAL;
+          ResultKind.LIST;
+      case "read bank", "read monotonic", "inc monotonic", "poll log", "generate id" ->
+          ResultKind.JSON;
+      default -> WITH_NUMBER.contains(name) ? ResultKind.NUMBER : ResultKind.OPTIONAL;
     };
   }
 
@@ -141,7 +143,7 @@ public final class StoreOperations {
   }
 
   /** The outcome of an operation that has failed or is in doubt. */
-  public static Completion ended(Op.Type type, Op op, String why, String node) {
+  public static Completion errorCompletion(Op.Type type, Op op, String why, String node) {
     return new Completion(type, op.value(), new TreeMap<>(Map.of("error", why, "node", node)));
   }
 }

@@ -14,23 +14,24 @@ import java.util.stream.Stream;
 import minos.text.Base64Text;
 
 /**
- * A text with placeholders such as {@code {id}}, or {@code {env.NAME}} for a variable of the
- * environment. JSON objects never look like one. A bar converts the value: {@code {key|base64}},
- * {@code {number|-1}} adds to a number, and {@code {members|;}} gives a list another separator.
+ * A string with placeholders such as {@code {id}}, or {@code {env.NAME}} for an environment
+ * variable. A JSON object never looks like a placeholder. A modifier after {@code |} converts the
+ * value: {@code {key|base64}} encodes it, {@code {number|-1}} adds to a number, and {@code
+ * {members|;}} gives a list another separator.
  *
- * @param isScript whether a shell reads the text, so that values need quotation marks
+ * @param isScript whether a shell reads the string, so that values need quoting
  */
 public record TextTemplate(String text, boolean isScript) {
   public static final String BASE64 = "|base64";
 
   static final String SEPARATORS = "; /+";
-  private static final String ENVIRONMENT = "env.";
+  private static final String ENVIRONMENT_PREFIX = "env.";
 
   /**
-   * After a dollar sign, names with dots, such as {@code {env.HOME}}, belong to the program that
-   * gets the text.
+   * Matches a placeholder. A dotted name such as {@code {env.HOME}} after a dollar sign is left for
+   * the program that receives the string.
    */
-  private static final Pattern PLACE =
+  private static final Pattern PLACEHOLDER =
       Pattern.compile(
           "\\{((?<!\\$\\{)(?:env\\.[A-Za-z_]\\w*|[a-z][a-z0-9_-]*(?:\\.[a-z][a-z0-9-]*)+(?:\\.\\.\\.)?)|[a-z][a-z0-9-]*(?:\\.link|\\.\\.\\.)?)(\\|base64|\\|[+-]\\d{1,5}|\\|["
               + SEPARATORS
@@ -40,11 +41,14 @@ public record TextTemplate(String text, boolean isScript) {
    * The names of lists of servers. The user wrote their elements, and may want the shell to split
    * them.
    */
-  private static final Pattern LIST =
+  private static final Pattern SERVER_LIST_NAME =
       Pattern.compile("member|first|(.*\\.)?(members|others|all)(\\.\\.\\.)?");
 
-  /** By text; kept, since each request fills them in, and a description has few texts. */
-  private static final Map<String, List<MatchResult>> PLACES = new ConcurrentHashMap<>();
+  /**
+   * Caches the placeholder matches of each template, since every request needs them and a
+   * description has few templates.
+   */
+  private static final Map<String, List<MatchResult>> MATCH_CACHE = new ConcurrentHashMap<>();
 
   public TextTemplate(String text) {
     this(text, false);
@@ -71,7 +75,10 @@ public record TextTemplate(String text, boolean isScript) {
         .collect(Collectors.toMap(name -> name, System::getenv));
   }
 
-  /** Names the first variable of the text that is not set, as the end of a sentence about it. */
+  /**
+   * Names the first environment variable in the template that is not set, as the end of an error
+   * message.
+   */
   Optional<String> missingVariable() {
     return variables()
         .filter(name -> System.getenv(name) == null)
@@ -82,31 +89,36 @@ public record TextTemplate(String text, boolean isScript) {
   private Stream<String> variables() {
     return names()
         .filter(TextTemplate::isVariable)
-        .map(name -> name.substring(ENVIRONMENT.length()))
+        .map(name -> name.substring(ENVIRONMENT_PREFIX.length()))
         .distinct();
   }
 
   private Stream<String> names() {
-    return places().stream().map(place -> place.group(1));
+    return placeholderMatches().stream().map(match -> match.group(1));
   }
 
-  private List<MatchResult> places() {
-    return PLACES.computeIfAbsent(text, any -> PLACE.matcher(text).results().toList());
+  private List<MatchResult> placeholderMatches() {
+    return MATCH_CACHE.computeIfAbsent(text, any -> PLACEHOLDER.matcher(text).results().toList());
   }
 
   private static boolean isVariable(String name) {
-    return name.startsWith(ENVIRONMENT) && !name.equals("env.link") && !name.equals("env...");
+    return name.startsWith(ENVIRONMENT_PREFIX)
+        && !name.equals("env.link")
+        && !name.equals("env...");
   }
 
   /**
-   * @throws IllegalArgumentException if a value is missing, which the parser of the text rules out
+   * Replaces all placeholders by their values.
+   *
+   * @throws IllegalArgumentException if a value is missing, which the description's parser rules
+   *     out
    */
   public String fill(Map<String, String> values) {
     return fillOnly(any -> true, values);
   }
 
   /**
-   * Fills in only the variables of the environment, for texts in which other braces mean nothing.
+   * Fills in only environment variables, for strings in which other braces have no special meaning.
    */
   String fillEnvironment() {
     return fillOnly(TextTemplate::isVariable, Map.of());
@@ -117,42 +129,45 @@ public record TextTemplate(String text, boolean isScript) {
     return new TextTemplate(fillOnly(values::containsKey, values), isScript);
   }
 
-  private String fillOnly(Predicate<String> wanted, Map<String, String> values) {
+  private String fillOnly(Predicate<String> nameFilter, Map<String, String> values) {
     StringBuilder filled = new StringBuilder();
     int end = 0;
-    for (MatchResult place : places()) {
-      if (wanted.test(place.group(1))) {
-        filled.append(text, end, place.start()).append(filling(place, values));
-        end = place.end();
+    for (MatchResult match : placeholderMatches()) {
+      if (nameFilter.test(match.group(1))) {
+        filled.append(text, end, match.start()).append(replacement(match, values));
+        end = match.end();
       }
     }
     return filled.append(text, end, text.length()).toString();
   }
 
-  private String filling(MatchResult place, Map<String, String> values) {
-    String name = place.group(1);
+  private String replacement(MatchResult match, Map<String, String> values) {
+    String name = match.group(1);
     String value =
-        isVariable(name) ? System.getenv(name.substring(ENVIRONMENT.length())) : values.get(name);
+        isVariable(name)
+            ? System.getenv(name.substring(ENVIRONMENT_PREFIX.length()))
+            : values.get(name);
     if (value == null && name.contains(".") && !isVariable(name)) {
-      return place.group(); // such as {sys.argv} in a script
+      return match.group(); // Not a placeholder, such as {sys.argv} in a script.
     }
     if (value == null) {
-      throw new IllegalArgumentException("no value for " + place.group());
+      throw new IllegalArgumentException("no value for " + match.group());
     }
-    String bar = place.group(2);
-    String encoded = bar == null ? value : values.getOrDefault(name + bar, converted(value, bar));
-    return isScript && (!LIST.matcher(name).matches() || "|;".equals(bar))
-        ? ShellQuoting.quote(encoded, text.substring(0, place.start()))
+    String modifier = match.group(2);
+    String encoded =
+        modifier == null ? value : values.getOrDefault(name + modifier, converted(value, modifier));
+    return isScript && (!SERVER_LIST_NAME.matcher(name).matches() || "|;".equals(modifier))
+        ? ShellQuoting.quote(encoded, text.substring(0, match.start()))
         : encoded;
   }
 
-  private static String converted(String value, String bar) {
-    if (bar.equals(BASE64)) {
+  private static String converted(String value, String modifier) {
+    if (modifier.equals(BASE64)) {
       return Base64Text.encode(value);
     }
 
-    return bar.length() > 2 && value.matches("-?\\d{1,18}")
-        ? String.valueOf(Long.parseLong(value) + Long.parseLong(bar.substring(1)))
+    return modifier.length() > 2 && value.matches("-?\\d{1,18}")
+        ? String.valueOf(Long.parseLong(value) + Long.parseLong(modifier.substring(1)))
         : value;
   }
 }

@@ -20,7 +20,7 @@ import minos.host.cluster.ServerLocation;
 import minos.host.cluster.Servers;
 import minos.local.MachineLoad;
 
-/** Servers of which Minos knows only the addresses; it takes them to be running. */
+/** Servers that Minos knows only by their addresses, and assumes to be running. */
 record AttachedServers(List<ServerLocation> locations) implements Servers, Network {
   private static FaultNotInjected refused() {
     return new FaultNotInjected("Minos only connects to attached servers");
@@ -85,7 +85,7 @@ record AttachedServers(List<ServerLocation> locations) implements Servers, Netwo
 
   @Override
   public Optional<MachineLoad> load() {
-    return MachineLoad.here();
+    return MachineLoad.local();
   }
 
   @Override

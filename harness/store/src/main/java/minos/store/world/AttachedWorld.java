@@ -24,7 +24,7 @@ public final class AttachedWorld implements StoreWorld {
   }
 
   @Override
-  public boolean runs(StoreDescription store) {
+  public boolean canRun(StoreDescription store) {
     return store.attached().orElse(null) instanceof Attachment.Addresses;
   }
 
@@ -33,7 +33,7 @@ public final class AttachedWorld implements StoreWorld {
     return "'attach' with addresses";
   }
 
-  /** The faults of one run would hit the other. */
+  /** Never, since the faults of one run would affect the other runs. */
   @Override
   public boolean runsSideBySide(StoreDescription store) {
     return false;
@@ -41,16 +41,16 @@ public final class AttachedWorld implements StoreWorld {
 
   @Override
   public Map<Capability, String> lacks(Optional<StoreDescription> store) {
-    return Capabilities.lacksAllBut(
+    return Capabilities.allMissingExcept(
         List.of(),
         "Minos only connects to attached servers; define it in 'faults', or name their machines"
             + " with --hosts");
   }
 
   @Override
-  public Prepared prepare(StoreDescription store, Setup setup, Time time) {
+  public PreparedServers prepare(StoreDescription store, Setup setup, Time time) {
     List<ServerLocation> locations = locations(store, setup);
-    return new Prepared(
+    return new PreparedServers(
         new AttachedServers(locations),
         new ClusterPlaceholders(store, locations, locations),
         Upgrade.NONE);

@@ -35,7 +35,7 @@ public final class ContainerWorld implements StoreWorld {
   private static final Pattern NODE_FAILED = Pattern.compile("(?:a node exited.*?: )?(n\\d+) ");
 
   /** Faults that only the reference store supports, since they need its help. */
-  private static final Map<Capability, String> ALWAYS =
+  private static final Map<Capability, String> ALWAYS_UNAVAILABLE =
       Map.of(
           Capability.CRASH_POINT, "only the reference store can crash at points of its protocol");
 
@@ -52,12 +52,12 @@ public final class ContainerWorld implements StoreWorld {
   @Override
   public Map<Capability, String> lacks(Optional<StoreDescription> store) {
     Map<Capability, String> lacks = EngineFaultLimits.of(ToolsImage.NAME);
-    lacks.putAll(ALWAYS);
-    Optional<String> withoutLibrary = store.flatMap(ServerContainerSpecs::clockObstacle);
-    EngineFaultLimits.add(lacks, withoutLibrary, Capability.CLOCK_RATE);
+    lacks.putAll(ALWAYS_UNAVAILABLE);
+    Optional<String> clockLibraryObstacle = store.flatMap(ServerContainerSpecs::clockObstacle);
+    EngineFaultLimits.add(lacks, clockLibraryObstacle, Capability.CLOCK_RATE);
     EngineFaultLimits.add(
         lacks,
-        withoutLibrary.flatMap(why ->
+        clockLibraryObstacle.flatMap(why ->
             VolumeAccessCheck.obstacle().or(VdsoClock::obstacle).map(more -> why + "; " + more)),
         Capability.CLOCK_WALL);
     Optional<String> diskObstacle = Containers.diskObstacle();
@@ -68,7 +68,7 @@ public final class ContainerWorld implements StoreWorld {
         Capability.TORN_WRITES,
         Capability.DISK_TROUBLE,
         Capability.DISK_SLOW);
-    // A power loss at a call needs such a disk, too.
+    // A power loss at a system call needs the same disk support.
     lacks.remove(Capability.SYSTEM_CALLS);
     EngineFaultLimits.add(
         lacks,
@@ -87,7 +87,7 @@ public final class ContainerWorld implements StoreWorld {
     return ContainerCluster.removeLeftovers(broken);
   }
 
-  /** Fixed addresses can be in only one network at a time. */
+  /** Only without fixed addresses, since an address can be in only one network at a time. */
   @Override
   public boolean runsSideBySide(StoreDescription store) {
     return store.roles().stream()
@@ -96,14 +96,18 @@ public final class ContainerWorld implements StoreWorld {
   }
 
   @Override
-  public Prepared prepare(StoreDescription store, Setup setup, Time time) throws ClusterFailed {
-    String asked = setup.deployment().image();
-    StoreDescription used = asked.isEmpty() ? store : store.inImage(asked);
+  public PreparedServers prepare(StoreDescription store, Setup setup, Time time)
+      throws ClusterFailed {
+    String imageOverride = setup.deployment().image();
+    StoreDescription effectiveStore =
+        imageOverride.isEmpty() ? store : store.withImage(imageOverride);
     AtomicReference<ServerContainerSpecs> specs = new AtomicReference<>();
     Containers containers =
         Containers.create(
             engine -> {
-              specs.set(new ServerContainerSpecs(used, setup, images(used, setup, engine)));
+              specs.set(
+                  new ServerContainerSpecs(
+                      effectiveStore, setup, images(effectiveStore, setup, engine)));
               return specs.get().layout();
             },
             time);
@@ -112,10 +116,12 @@ public final class ContainerWorld implements StoreWorld {
             .collect(
                 Collectors.toMap(
                     node -> node, node -> containers.host(node).orElseThrow().address()));
-    return new Prepared(
+    return new PreparedServers(
         containers,
         new ClusterPlaceholders(
-            used, specs.get().locations(addresses), specs.get().fromHere(containers)),
+            effectiveStore,
+            specs.get().locations(addresses),
+            specs.get().externalLocations(containers)),
         (node, version) -> containers.replace(specs.get().container(node, version, addresses)));
   }
 
@@ -127,7 +133,7 @@ public final class ContainerWorld implements StoreWorld {
       RoleDescription role = store.roleOf(node);
       if (!role.hasCommand()
           && role.services().isEmpty()
-          && !images.of(node, role.initial(node)).startsServer()) {
+          && !images.defaultsOf(node, role.initialVersion(node)).startsServer()) {
         throw new ClusterFailed(
             role.placeOfServer(node) + ": the image starts no server; add 'command'");
       }

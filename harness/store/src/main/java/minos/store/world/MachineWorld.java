@@ -34,7 +34,8 @@ import minos.store.request.TextTemplate;
 import minos.time.Time;
 
 /**
- * Runs the servers of a described store on machines, or injects faults there into attached ones.
+ * Runs the servers of a described store on machines, or injects faults into attached servers
+ * through their machines.
  */
 public final class MachineWorld implements StoreWorld {
 
@@ -44,13 +45,13 @@ public final class MachineWorld implements StoreWorld {
   }
 
   @Override
-  public boolean runs(StoreDescription store) {
-    return new AttachedWorld().runs(store) || StoreWorld.super.runs(store);
+  public boolean canRun(StoreDescription store) {
+    return new AttachedWorld().canRun(store) || StoreWorld.super.canRun(store);
   }
 
   @Override
   public Optional<String> unavailable() {
-    return Machines.unavailable();
+    return Machines.unavailableReason();
   }
 
   @Override
@@ -61,15 +62,15 @@ public final class MachineWorld implements StoreWorld {
   @Override
   public Map<Capability, String> lacks(Optional<StoreDescription> store) {
     boolean isAttached = store.flatMap(StoreDescription::attached).isPresent();
-    Map<Capability, String> lacks = RemoteServers.lacksInAnyWorld(isAttached, "machines");
+    Map<Capability, String> lacks = RemoteServers.alwaysUnavailableFaults(isAttached, "machines");
     lacks.remove(Capability.CLOCK_WALL);
     if (!isAttached) {
       lacks.put(
           Capability.POWER_LOSS,
           "it needs 'power', with the commands that switch a machine off and on");
       if (store.stream()
-          .flatMap(it -> it.hitRoles().stream())
-          .allMatch(role -> role.server().machine().off().isPresent())) {
+          .flatMap(it -> it.faultTargetRoles().stream())
+          .allMatch(role -> role.server().machine().powerOff().isPresent())) {
         lacks.remove(Capability.POWER_LOSS);
       }
     }
@@ -77,7 +78,8 @@ public final class MachineWorld implements StoreWorld {
   }
 
   @Override
-  public Prepared prepare(StoreDescription store, Setup setup, Time time) throws ClusterFailed {
+  public PreparedServers prepare(StoreDescription store, Setup setup, Time time)
+      throws ClusterFailed {
     Machines machines =
         Machines.connect(setup.nodes(), setup.deployment().hosts(), time, setup.progress());
     try {
@@ -90,7 +92,7 @@ public final class MachineWorld implements StoreWorld {
     }
   }
 
-  private static Prepared attach(StoreDescription store, Setup setup, Machines machines)
+  private static PreparedServers attach(StoreDescription store, Setup setup, Machines machines)
       throws ClusterFailed {
     List<ServerLocation> servers = AttachedWorld.locations(store, setup);
     for (ServerLocation server : servers) {
@@ -104,18 +106,20 @@ public final class MachineWorld implements StoreWorld {
       }
     }
     machines.findProcesses(servers);
-    return new Prepared(machines, new ClusterPlaceholders(store, servers, servers), Upgrade.NONE);
+    return new PreparedServers(
+        machines, new ClusterPlaceholders(store, servers, servers), Upgrade.NONE);
   }
 
-  private static Prepared install(StoreDescription store, Setup setup, Machines machines)
+  private static PreparedServers install(StoreDescription store, Setup setup, Machines machines)
       throws ClusterFailed, FaultNotInjected {
-    List<ServerLocation> inside = new ArrayList<>();
+    List<ServerLocation> internalLocations = new ArrayList<>();
 
     for (String node : setup.nodes()) {
       RoleDescription role = store.roleOf(node);
       Map<String, Integer> ports = role.portNumbers(node, ServerContainerSpecs.FIRST_PORT);
       String address = machines.node(node).host().address();
-      inside.add(role.location(node, inside.size() + 1, address, Machines.DATA, ports));
+      internalLocations.add(
+          role.location(node, internalLocations.size() + 1, address, Machines.DATA, ports));
     }
     for (RoleDescription role : store.roles()) {
       machines.install(
@@ -124,20 +128,22 @@ public final class MachineWorld implements StoreWorld {
           role.server().program().refusesRoot(),
           setup.progress());
     }
-    ClusterPlaceholders cluster = new ClusterPlaceholders(store, inside, machines.fromHere(inside));
-    Upgrade use =
+    ClusterPlaceholders cluster =
+        new ClusterPlaceholders(
+            store, internalLocations, machines.toClientLocations(internalLocations));
+    Upgrade selectVersion =
         (node, version) ->
-            machines.use(
+            machines.configure(
                 node,
                 launch(version.server(), cluster, node),
                 version.server().program().refusesRoot());
     for (String node : setup.nodes()) {
-      machines.requireFreePorts(node, cluster.inside(node).ports().values());
-      use.prepare(node, store.roleOf(node).initial(node));
+      machines.requireFreePorts(node, cluster.internal(node).ports().values());
+      selectVersion.prepare(node, store.roleOf(node).initialVersion(node));
       power(cluster, node, machines.destination(node))
-          .ifPresent(power -> machines.use(node, power));
+          .ifPresent(power -> machines.configure(node, power));
     }
-    return new Prepared(machines, cluster, use);
+    return new PreparedServers(machines, cluster, selectVersion);
   }
 
   private static MachineInstallation installation(StoreDescription store, RoleDescription role)
@@ -150,7 +156,9 @@ public final class MachineWorld implements StoreWorld {
       return MachineInstallation.of(
           name,
           folder,
-          machine.copy().isPresent() ? machine.copy().get() : FileArchives.projectFiles(folder),
+          machine.filesToCopy().isPresent()
+              ? machine.filesToCopy().get()
+              : FileArchives.projectFiles(folder),
           machine.install());
     } catch (IOException | UncheckedIOException e) {
       throw new ClusterFailed(
@@ -163,7 +171,7 @@ public final class MachineWorld implements StoreWorld {
   private static ServerLaunch launch(
       ServerDescription server, ClusterPlaceholders cluster, String node) throws FaultNotInjected {
     PlaceholderValues values = cluster.ofServer(node);
-    ServerLocation location = cluster.inside(node);
+    ServerLocation location = cluster.internal(node);
     List<ServerFile> files = new ArrayList<>();
     for (FileTemplate template : server.files().templates()) {
       ServerFile file = template.file(location.data(), values);
@@ -175,7 +183,8 @@ public final class MachineWorld implements StoreWorld {
     }
     return new ServerLaunch(
         "",
-        server.prepared(server.words(values), values, server.machine().off().isPresent()),
+        server.withPrepareScript(
+            server.commandWords(values), values, server.machine().powerOff().isPresent()),
         server.environment(values),
         files,
         location.data(),
@@ -187,7 +196,7 @@ public final class MachineWorld implements StoreWorld {
       ClusterPlaceholders cluster, String node, String host) {
     MachineSetup machine = cluster.store().roleOf(node).server().machine();
     Map<String, String> values =
-        Map.of(MachineSetup.HOST, host, "id", node, "address", cluster.inside(node).address());
+        Map.of(MachineSetup.HOST, host, "id", node, "address", cluster.internal(node).address());
     Function<TextTemplate, LocalProgram> command =
         text ->
             StoreCommandFactory.of(
@@ -195,6 +204,8 @@ public final class MachineWorld implements StoreWorld {
                     cluster.store().source().folder(),
                     Map.of())
                 .detached();
-    return machine.off().map(off -> new PowerSwitch(command.apply(off), machine.on().map(command)));
+    return machine
+        .powerOff()
+        .map(off -> new PowerSwitch(command.apply(off), machine.powerOn().map(command)));
   }
 }

@@ -50,14 +50,14 @@ public final class PodWorld implements StoreWorld {
   }
 
   @Override
-  public boolean runs(StoreDescription store) {
+  public boolean canRun(StoreDescription store) {
     return store.attached().orElse(null) instanceof Attachment.SelectedPods
-        || StoreWorld.super.runs(store);
+        || StoreWorld.super.canRun(store);
   }
 
   @Override
   public Optional<String> unavailable() {
-    return Kubectl.unavailable();
+    return Kubectl.unavailableReason();
   }
 
   @Override
@@ -76,37 +76,47 @@ public final class PodWorld implements StoreWorld {
   }
 
   @Override
-  public Prepared prepare(StoreDescription store, Setup setup, Time time) throws ClusterFailed {
+  public PreparedServers prepare(StoreDescription store, Setup setup, Time time)
+      throws ClusterFailed {
     if (store.attached().isPresent()) {
       return attach(store, setup, time);
     }
-    String asked = setup.deployment().image();
-    StoreDescription used = asked.isEmpty() ? store : store.inImage(asked);
+    String imageOverride = setup.deployment().image();
+    StoreDescription effectiveStore =
+        imageOverride.isEmpty() ? store : store.withImage(imageOverride);
     ServerContainerSpecs specs =
-        new ServerContainerSpecs(used, setup, VersionImages.asFarAsKnown(used, setup));
+        new ServerContainerSpecs(
+            effectiveStore, setup, VersionImages.ensureIfPossible(effectiveStore, setup));
     Map<String, StoreVersion> upgraded = new ConcurrentHashMap<>();
     Pods.Launcher launcher =
         (node, addresses) ->
             launch(
                 specs.container(
-                    node, upgraded.getOrDefault(node, used.roleOf(node).initial(node)), addresses));
-    List<PodSpec> wanted = new ArrayList<>();
+                    node,
+                    upgraded.getOrDefault(node, effectiveStore.roleOf(node).initialVersion(node)),
+                    addresses));
+    List<PodSpec> podSpecs = new ArrayList<>();
     for (String node : setup.nodes()) {
-      wanted.add(pod(specs.container(node, used.roleOf(node).initial(node), Map.of()).spec()));
+      podSpecs.add(
+          pod(
+              specs
+                  .container(node, effectiveStore.roleOf(node).initialVersion(node), Map.of())
+                  .spec()));
     }
-    Pods pods = Pods.create(wanted, launcher, time, setup.progress());
-    if (used.roles().stream()
+    Pods pods = Pods.create(podSpecs, launcher, time, setup.progress());
+    if (effectiveStore.roles().stream()
         .anyMatch(role ->
             role.versions().all().stream().map(StoreVersion::image).distinct().count() > 1)) {
-      pods.lack("Minos cannot give a pod another image", Capability.UPGRADE);
+      pods.markUnavailable("Minos cannot give a pod another image", Capability.UPGRADE);
     }
-    List<ServerLocation> inside = specs.locations(pods.addresses());
-    return new Prepared(
+    List<ServerLocation> internalLocations = specs.locations(pods.addresses());
+    return new PreparedServers(
         pods,
-        new ClusterPlaceholders(used, inside, pods.fromHere(inside)),
+        new ClusterPlaceholders(
+            effectiveStore, internalLocations, pods.toClientLocations(internalLocations)),
         (node, version) -> {
           upgraded.put(node, version);
-          pods.node(node).use(launcher.launch(node, pods.addresses()));
+          pods.node(node).setLaunch(launcher.launch(node, pods.addresses()));
         });
   }
 
@@ -159,7 +169,7 @@ public final class PodWorld implements StoreWorld {
     }
   }
 
-  private static Prepared attach(StoreDescription store, Setup setup, Time time)
+  private static PreparedServers attach(StoreDescription store, Setup setup, Time time)
       throws ClusterFailed {
     List<Pods.Selection> selections = new ArrayList<>();
     for (RoleDescription role : store.roles()) {
@@ -171,21 +181,28 @@ public final class PodWorld implements StoreWorld {
               selected.selector(),
               role.nodes(),
               List.copyOf(role.portNumbers("n1", 0).values()),
-              role.role().isHit() ? setup.needs() : Set.of()));
+              role.role().isFaultTarget() ? setup.needs() : Set.of()));
     }
     Pods pods = Pods.attach(selections, time, setup.progress());
     try {
-      List<ServerLocation> inside = new ArrayList<>();
+      List<ServerLocation> internalLocations = new ArrayList<>();
       for (String node : setup.nodes()) {
         RoleDescription role = store.roleOf(node);
         String address = pods.node(node).host().address();
-        inside.add(
+        internalLocations.add(
             role.location(
-                node, inside.size() + 1, address, Path.of("/"), role.portNumbers(node, 0)));
+                node,
+                internalLocations.size() + 1,
+                address,
+                Path.of("/"),
+                role.portNumbers(node, 0)));
       }
-      pods.findProcesses(inside);
-      return new Prepared(
-          pods, new ClusterPlaceholders(store, inside, pods.fromHere(inside)), Upgrade.NONE);
+      pods.findProcesses(internalLocations);
+      return new PreparedServers(
+          pods,
+          new ClusterPlaceholders(
+              store, internalLocations, pods.toClientLocations(internalLocations)),
+          Upgrade.NONE);
     } catch (ClusterFailed | RuntimeException e) {
       pods.close();
       throw e;

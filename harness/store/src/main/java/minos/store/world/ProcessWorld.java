@@ -57,14 +57,14 @@ public final class ProcessWorld implements StoreWorld {
     return store.roles().stream()
         .flatMap(role -> role.server().ports().stream())
         .allMatch(port ->
-            port.byNode().isEmpty()
+            port.numbersByNode().isEmpty()
                 && (port.number().isEmpty()
-                    || !List.of("", ServerPort.OF_NODE).contains(port.base())));
+                    || !List.of("", ServerPort.NODE_NUMBER_BASE).contains(port.base())));
   }
 
   @Override
   public Map<Capability, String> lacks(Optional<StoreDescription> store) {
-    Map<Capability, String> lacks = ProgramSystemUnderTest.lacksOfPrograms("exec");
+    Map<Capability, String> lacks = ProgramSystemUnderTest.unavailableForPrograms("exec");
     lacks.remove(Capability.KILL_FOR_GOOD);
     lacks.remove(Capability.DISK_ROT);
     lacks.remove(Capability.WIPE_RESTART);
@@ -72,10 +72,10 @@ public final class ProcessWorld implements StoreWorld {
     lacks.remove(Capability.CLOCK_WALL);
     VdsoClock.obstacle().ifPresent(why -> lacks.put(Capability.CLOCK_WALL, why));
     lacks.put(Capability.CLOCK_RATE, "the rate of a clock can be changed only in containers");
-    lacks.keySet().removeAll(ServerSupervisors.OF_FILES);
+    lacks.keySet().removeAll(ServerSupervisors.FILE_FAULTS);
     SupervisorProbe.here()
         .filesObstacle()
-        .ifPresent(why -> ServerSupervisors.OF_FILES.forEach(disk -> lacks.put(disk, why)));
+        .ifPresent(why -> ServerSupervisors.FILE_FAULTS.forEach(disk -> lacks.put(disk, why)));
     lacks.put(Capability.PACKETS_DUPLICATE, "TCP discards duplicates");
     lacks.put(
         Capability.PARTITION_CLIENT, "clients connect to the servers directly, not through Minos");
@@ -87,17 +87,19 @@ public final class ProcessWorld implements StoreWorld {
                     : Optional.of("its servers do not know one another"))
                 .map(why -> it.source().file() + " has no {PORT.link}, and " + why))
         .or(RelayedServers::whyUnsupported)
-        .ifPresent(why -> ServerSupervisors.OF_LINKS.forEach(network -> lacks.put(network, why)));
+        .ifPresent(
+            why -> ServerSupervisors.RELAY_FAULTS.forEach(network -> lacks.put(network, why)));
     return lacks;
   }
 
   @Override
   public List<String> removeLeftovers(List<BrokenOff> broken) {
-    return OrphanProcessKiller.remove();
+    return OrphanProcessKiller.killOrphans();
   }
 
   @Override
-  public Prepared prepare(StoreDescription store, Setup setup, Time time) throws ClusterFailed {
+  public PreparedServers prepare(StoreDescription store, Setup setup, Time time)
+      throws ClusterFailed {
     Map<String, StoreVersion> upgraded = new ConcurrentHashMap<>();
     RelayedServers servers =
         RelayedServers.create(
@@ -106,11 +108,12 @@ public final class ProcessWorld implements StoreWorld {
             time,
             node -> {
               RoleDescription role = store.roleOf(node);
-              ServerDescription server = upgraded.getOrDefault(node, role.initial(node)).server();
+              ServerDescription server =
+                  upgraded.getOrDefault(node, role.initialVersion(node)).server();
               return new ServerPlan(
                   server.ports(),
                   (location, all) ->
-                      launch(
+                      prepareLaunch(
                           server,
                           location,
                           new ClusterPlaceholders(store, all, all).ofServer(node)),
@@ -120,7 +123,7 @@ public final class ProcessWorld implements StoreWorld {
                   server.restarts(),
                   server.hasLinks());
             });
-    return new Prepared(
+    return new PreparedServers(
         servers,
         new ClusterPlaceholders(store, servers.locations(), servers.locations()),
         upgraded::put);
@@ -131,8 +134,11 @@ public final class ProcessWorld implements StoreWorld {
     return ((RelayedServers) failed).fallback(failure).map(ProcessWorld::new);
   }
 
-  /** A file that exists is left alone, since some servers keep their state in it. */
-  private static LocalProgram launch(
+  /**
+   * Writes the server's template files and returns its command. An existing file is left alone,
+   * since some servers keep their state in it.
+   */
+  private static LocalProgram prepareLaunch(
       ServerDescription server, ServerLocation location, PlaceholderValues values)
       throws IOException {
     for (FileTemplate template : server.files().templates()) {
@@ -145,14 +151,15 @@ public final class ProcessWorld implements StoreWorld {
       }
       if (!Files.exists(file)) {
         Files.createDirectories(file.getParent());
-        Files.writeString(file, template.fill(values.texts()));
+        Files.writeString(file, template.fill(values.asStrings()));
       }
     }
     return server.command(values);
   }
 
   /**
-   * Released descriptions may be those of stores that elect a leader only for the first request.
+   * Does not wait, since already released descriptions may describe stores that elect a leader only
+   * on the first request.
    */
   @Override
   public boolean waitsForLeader() {

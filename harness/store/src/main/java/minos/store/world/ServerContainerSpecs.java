@@ -30,77 +30,80 @@ import minos.store.request.TextTemplate;
 
 /** Creates the specifications of the containers for the servers of a described store. */
 record ServerContainerSpecs(StoreDescription store, Setup setup, VersionImages images) {
-  private static final String USUAL_DATA = "/data";
+  private static final String DEFAULT_DATA_FOLDER = "/data";
   static final int FIRST_PORT = 7001;
   private static final int DISK_MEGABYTES = 512;
 
   ContainerLayout layout() {
-    Map<String, String> fixed = new TreeMap<>();
+    Map<String, String> fixedAddresses = new TreeMap<>();
     setup
         .nodes()
         .forEach(node ->
             service(node)
                 .flatMap(it -> it.network().address())
-                .ifPresent(address -> fixed.put(node, address)));
+                .ifPresent(address -> fixedAddresses.put(node, address)));
     String first = store.mainRole().nodes().getFirst();
     return new ContainerLayout(
         new ContainerSpec(
             setup.run(),
-            images.image(first, initial(first)).name(),
+            images.image(first, initialVersion(first)).name(),
             setup.nodes().stream()
-                .map(node -> container(node, initial(node), Map.of()).spec())
+                .map(node -> container(node, initialVersion(node), Map.of()).spec())
                 .toList(),
             setup.keep(),
             false),
-        fixed,
-        (node, addresses) -> container(node.name(), initial(node.name()), addresses));
+        fixedAddresses,
+        (node, addresses) -> container(node.name(), initialVersion(node.name()), addresses));
   }
 
   /**
    * The servers, with the names by which they reach each other.
    *
-   * @param addresses by node; empty as long as they are unknown
+   * @param addresses the IP address of each node; empty while they are unknown
    */
   List<ServerLocation> locations(Map<String, String> addresses) {
-    return setup.nodes().stream().map(node -> location(node, initial(node), addresses)).toList();
+    return setup.nodes().stream()
+        .map(node -> location(node, initialVersion(node), addresses))
+        .toList();
   }
 
   private ServerLocation location(
       String node, StoreVersion version, Map<String, String> addresses) {
-    return location(node, data(node, images.of(node, version)).getFirst())
+    return location(node, dataFolders(node, images.defaultsOf(node, version)).getFirst())
         .withIp(addresses.getOrDefault(node, node));
   }
 
-  private StoreVersion initial(String node) {
-    return store.roleOf(node).initial(node);
+  private StoreVersion initialVersion(String node) {
+    return store.roleOf(node).initialVersion(node);
   }
 
   /** The container for a node in one version. */
   ContainerLayout.Container container(
       String node, StoreVersion version, Map<String, String> addresses) {
-    ImageDefaults image = images.of(node, version);
-    ServerDescription described = version.server();
+    ImageDefaults image = images.defaultsOf(node, version);
+    ServerDescription description = version.server();
     ServerLocation server = location(node, version, addresses);
     List<ServerLocation> all =
         locations(addresses).stream()
             .map(each -> each.node().equals(node) ? server : each)
             .toList();
     PlaceholderValues values = new ClusterPlaceholders(store, all, all).ofServer(node);
-    Optional<ComposeContainer> composed =
+    Optional<ComposeContainer> composeContainer =
         service(node).map(service -> new ComposeContainer(service, image));
     Map<String, String> environment = new TreeMap<>();
-    composed.ifPresent(it -> environment.putAll(it.service().program().environment()));
-    environment.putAll(described.environment(values));
-    List<String> data = data(node, image);
-    List<ServerFile> files = new ArrayList<>(composed.map(it -> it.copies(data)).orElse(List.of()));
-    described.files().templates().forEach(it -> files.add(it.file(server.data(), values)));
+    composeContainer.ifPresent(it -> environment.putAll(it.service().program().environment()));
+    environment.putAll(description.environment(values));
+    List<String> data = dataFolders(node, image);
+    List<ServerFile> files =
+        new ArrayList<>(composeContainer.map(it -> it.copies(data)).orElse(List.of()));
+    description.files().templates().forEach(it -> files.add(it.file(server.data(), values)));
     ContainerSettings settings =
-        composed
+        composeContainer
             .map(it -> it.settings(data, files))
             .orElse(ContainerSettings.NONE)
             .withMoreData(data.subList(1, data.size()))
             .withImage(images.image(node, version).name());
-    // A cluster that is kept would outlive its supervisors, and could then write nothing.
+    // A kept cluster would outlive its supervisors, and could then write nothing.
     boolean watchesCalls = needs(node, Capability.SYSTEM_CALLS) && !setup.keep();
     settings = watchesCalls ? settings.withWatchedCalls() : settings;
     boolean hasOwnDisk =
@@ -114,55 +117,56 @@ record ServerContainerSpecs(StoreDescription store, Setup setup, VersionImages i
     NodeSpec container =
         new NodeSpec(
             node,
-            described.prepared(words(composed, image, described, values), values, hasOwnDisk),
+            description.withPrepareScript(
+                command(composeContainer, image, description, values), values, hasOwnDisk),
             environment,
             List.copyOf(server.ports().values()),
             server.data().toString(),
-            described.logs(server).stream().map(FileGlob::text).toList(),
-            described.files().layout(server)::test,
+            description.logs(server).stream().map(FileGlob::text).toList(),
+            description.files().layout(server)::test,
             hasOwnDisk ? DISK_MEGABYTES : 0);
     boolean loadsFaketime =
         needs(node, Capability.CLOCK_WALL, Capability.CLOCK_RATE)
-            && clockObstacle(images.image(node, version).name(), described).isEmpty();
+            && clockObstacle(images.image(node, version).name(), description).isEmpty();
     return new ContainerLayout.Container(
         container.with(loadsFaketime ? settings.withClocks() : settings), files);
   }
 
-  private boolean needs(String node, Capability... some) {
-    return store.roleOf(node).role().isHit() && setup.needsAny(some);
+  private boolean needs(String node, Capability... capabilities) {
+    return store.roleOf(node).role().isFaultTarget() && setup.needsAny(capabilities);
   }
 
   /**
-   * The command of a container: that of its role, of the compose file, of the image, or of the
-   * description, in this order.
+   * Chooses the command of a container. In order of precedence, it comes from the role, the compose
+   * file, the image, or the description.
    */
-  private List<String> words(
-      Optional<ComposeContainer> composed,
+  private List<String> command(
+      Optional<ComposeContainer> composeContainer,
       ImageDefaults image,
-      ServerDescription described,
+      ServerDescription description,
       PlaceholderValues values) {
-    if (store.hasRoles() && !described.program().command().isEmpty()) {
-      return described.words(values);
+    if (store.hasRoles() && !description.program().command().isEmpty()) {
+      return description.commandWords(values);
     }
-    List<String> arguments = values.words(described.program().arguments());
-    return composed
+    List<String> arguments = values.fillWords(description.program().arguments());
+    return composeContainer
         .filter(ComposeContainer::hasOwnCommand)
         .map(it -> Stream.concat(it.command().stream(), arguments.stream()).toList())
         .orElseGet(() ->
             image.startsServer()
                 ? image.withArguments(arguments).command()
-                : described.words(values));
+                : description.commandWords(values));
   }
 
   private Optional<ComposeService> service(String node) {
     return store.roleOf(node).service(node);
   }
 
-  /** The folders that disk faults strike; the first one is {@code {data}}. */
-  private List<String> data(String node, ImageDefaults image) {
-    List<String> named = store.roleOf(node).server().files().data();
-    if (!named.isEmpty()) {
-      return named;
+  /** The folders that disk faults affect; the first one is {@code {data}}. */
+  private List<String> dataFolders(String node, ImageDefaults image) {
+    List<String> configuredFolders = store.roleOf(node).server().files().data();
+    if (!configuredFolders.isEmpty()) {
+      return configuredFolders;
     }
     List<String> volumes =
         service(node)
@@ -170,13 +174,13 @@ record ServerContainerSpecs(StoreDescription store, Setup setup, VersionImages i
             .orElse(image.volumes());
     // An image may name one folder twice, as /data and /data/, which the engine refuses.
     return volumes.isEmpty()
-        ? List.of(USUAL_DATA)
+        ? List.of(DEFAULT_DATA_FOLDER)
         : volumes.stream().map(folder -> Path.of(folder).toString()).distinct().toList();
   }
 
   /** Why the clocks of the servers cannot be changed; empty if they can, or if that is unknown. */
   static Optional<String> clockObstacle(StoreDescription store) {
-    return store.hitRoles().stream()
+    return store.faultTargetRoles().stream()
         .flatMap(role ->
             role
                 .image("", role.versions().initial(1), store.name())
@@ -198,19 +202,20 @@ record ServerContainerSpecs(StoreDescription store, Setup setup, VersionImages i
     RoleDescription role = store.roleOf(node);
     Map<String, Integer> ports = role.portNumbers(node, FIRST_PORT);
     service(node)
-        .ifPresent(own ->
-            ports.replaceAll((name, number) -> samePort(number, role.services().getFirst(), own)));
+        .ifPresent(nodeService ->
+            ports.replaceAll((name, number) ->
+                correspondingPort(number, role.services().getFirst(), nodeService)));
     return ports;
   }
 
   /**
-   * Returns the port of a service that corresponds to a port of the first one in its role, which
-   * the description names.
+   * Maps a port of the role's first service, which the description names, to the port at the same
+   * position in another service.
    */
-  private static int samePort(int port, ComposeService first, ComposeService service) {
-    int place = first.network().ports().indexOf(port);
-    List<Integer> own = service.network().ports();
-    return place >= 0 && place < own.size() ? own.get(place) : port;
+  private static int correspondingPort(int port, ComposeService first, ComposeService service) {
+    int index = first.network().ports().indexOf(port);
+    List<Integer> servicePorts = service.network().ports();
+    return index >= 0 && index < servicePorts.size() ? servicePorts.get(index) : port;
   }
 
   private ServerLocation location(String node, String data) {
@@ -220,7 +225,7 @@ record ServerContainerSpecs(StoreDescription store, Setup setup, VersionImages i
   }
 
   /** The servers, with the addresses at which this machine reaches them. */
-  List<ServerLocation> fromHere(Containers containers) {
+  List<ServerLocation> externalLocations(Containers containers) {
     return setup.nodes().stream()
         .map(node -> location(node, "/").reachedBy(containers::address))
         .toList();

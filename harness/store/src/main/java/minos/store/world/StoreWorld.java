@@ -19,7 +19,7 @@ import minos.time.Time;
 /** A world in which the servers of a described store can run. Found by {@link ServiceLoader}. */
 public interface StoreWorld {
   /** The servers that a world has prepared; none has been started yet. */
-  record Prepared(Servers servers, ClusterPlaceholders cluster, Upgrade upgrade) {}
+  record PreparedServers(Servers servers, ClusterPlaceholders cluster, Upgrade upgrade) {}
 
   /** Prepares a server, which must be down, for its start with another version. */
   interface Upgrade {
@@ -47,13 +47,13 @@ public interface StoreWorld {
 
   World world();
 
-  /** What {@link #runs} asks for, for messages. */
+  /** The description keys that {@link #canRun} requires, for messages. */
   default String neededKeys() {
     return world().runsImages() ? "'image' or 'build'" : "'command'";
   }
 
   /** Whether a description has what its servers need here. */
-  default boolean runs(StoreDescription store) {
+  default boolean canRun(StoreDescription store) {
     return store.roles().stream()
         .allMatch(role -> world().runsImages() ? role.hasImage() : role.hasCommand());
   }
@@ -69,10 +69,10 @@ public interface StoreWorld {
   }
 
   /**
-   * The faults that cannot be injected here, with the reasons; those that the description itself
-   * defines are left out.
+   * The faults that cannot be injected in this world, with the reasons; omits faults that the
+   * description itself defines.
    *
-   * @param store empty for what is known of any store
+   * @param store empty for the limits that apply to every store
    */
   Map<Capability, String> lacks(Optional<StoreDescription> store);
 
@@ -82,24 +82,24 @@ public interface StoreWorld {
   }
 
   /** See {@link minos.cluster.SystemUnderTest#removeLeftovers}. */
-  default List<String> removeLeftovers(List<BrokenOff> broken) throws ClusterFailed {
+  default List<String> removeLeftovers(List<BrokenOff> abandonedRuns) throws ClusterFailed {
     return List.of();
   }
 
   /** Prepares the servers, or throws after removing all that it has made. */
-  Prepared prepare(StoreDescription store, Setup setup, Time time) throws ClusterFailed;
+  PreparedServers prepare(StoreDescription store, Setup setup, Time time) throws ClusterFailed;
 
   /** The world in which to try a failed start again, if this one may have caused the failure. */
   default Optional<StoreWorld> fallback(Servers failed, ClusterFailed failure) {
     return Optional.empty();
   }
 
-  /** Whether a store with the request {@code leads} is ready only when it succeeds. */
+  /** Whether a store with the request {@code leads} is ready only once that request succeeds. */
   default boolean waitsForLeader() {
     return true;
   }
 
-  /** Adds to the error of a start what in the description it is about. */
+  /** Adds to a start failure the part of the description that it concerns. */
   default ClusterFailed explain(ClusterFailed failure, StoreDescription store, Setup setup) {
     return failure;
   }

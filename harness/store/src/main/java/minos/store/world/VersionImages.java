@@ -15,9 +15,10 @@ import minos.store.description.StoreImage;
 import minos.store.description.StoreVersion;
 
 /**
- * The images that a run needs: those of all versions for upgrades, otherwise one for each node.
+ * The images that a run needs: the images of all versions if it upgrades, otherwise each node's
+ * initial image.
  *
- * @param defaults by the name of the image
+ * @param defaults the defaults of each image, by image name
  */
 record VersionImages(StoreDescription store, Map<String, ImageDefaults> defaults) {
 
@@ -30,7 +31,7 @@ record VersionImages(StoreDescription store, Map<String, ImageDefaults> defaults
       for (StoreVersion version :
           setup.needsAny(Capability.UPGRADE)
               ? role.versions().all()
-              : List.of(role.initial(node))) {
+              : List.of(role.initialVersion(node))) {
         StoreImage image = images.image(node, version);
         if (!images.defaults.containsKey(image.name())) {
           images.defaults.put(image.name(), image.ensure(engine, setup.progress()));
@@ -41,10 +42,11 @@ record VersionImages(StoreDescription store, Map<String, ImageDefaults> defaults
   }
 
   /**
-   * For pods, which need no engine on this machine. Without one, or if only the cluster can pull an
-   * image, its entry point is unknown, and the description must have the whole command.
+   * Looks up the images for pods, which need no Docker engine on this machine. Without an engine,
+   * or if only the cluster can pull an image, the entry point is unknown, and the description must
+   * give the whole command.
    */
-  static VersionImages asFarAsKnown(StoreDescription store, Setup setup) throws ClusterFailed {
+  static VersionImages ensureIfPossible(StoreDescription store, Setup setup) throws ClusterFailed {
     try (Engine engine = Engine.connect()) {
       return ensure(store, setup, engine);
     } catch (ClusterFailed e) {
@@ -68,7 +70,7 @@ record VersionImages(StoreDescription store, Map<String, ImageDefaults> defaults
     return store.roleOf(node).image(node, version, store.name()).orElseThrow();
   }
 
-  ImageDefaults of(String node, StoreVersion version) {
+  ImageDefaults defaultsOf(String node, StoreVersion version) {
     return Objects.requireNonNull(defaults.get(image(node, version).name()));
   }
 }

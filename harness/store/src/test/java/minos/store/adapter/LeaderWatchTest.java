@@ -44,7 +44,7 @@ class LeaderWatchTest {
   void finds_the_next_leader_while_the_question_to_the_old_one_hangs() {
     CompletableFuture<Boolean> resumed = new CompletableFuture<>();
     AtomicReference<String> leader = new AtomicReference<>("n1");
-    LeaderWatch.Question question =
+    LeaderWatch.LeaderQuery question =
         node -> {
           boolean isPaused = node.equals("n1") && !leader.get().equals("n1");
           return (isPaused && resumed.join()) || node.equals(leader.get())
@@ -62,7 +62,7 @@ class LeaderWatchTest {
     }
   }
 
-  private static LeaderWatch watch(LeaderWatch.Question question) {
+  private static LeaderWatch watch(LeaderWatch.LeaderQuery question) {
     return new LeaderWatch(List.of("n1", "n2", "n3", "n4"), question, new RealTime());
   }
 

@@ -57,9 +57,9 @@ class MaintenanceWatchTest {
         folder.resolve("2.log"),
         StandardCopyOption.REPLACE_EXISTING);
 
-    assertEquals(List.of(Kind.LOG_ROLL), rolled.since(first));
+    assertEquals(List.of(Kind.LOG_ROLL), rolled.eventsSince(first));
     assertEquals(
         List.of(Kind.SNAPSHOT, Kind.COMPACTION),
-        MaintenanceWatch.Listing.of(folder, layout).orElseThrow().since(rolled));
+        MaintenanceWatch.Listing.of(folder, layout).orElseThrow().eventsSince(rolled));
   }
 }

@@ -37,14 +37,14 @@ class ServerShellTest {
 
   @Test
   void runs_there() {
-    ServerShell.Finished compacted = shell(0).run(COMPACT, "n1");
+    ServerShell.FinishedCommand compacted = shell(0).run(COMPACT, "n1");
 
     assertEquals("'./ctl compact n1' succeeded: in n1", compacted.toString());
   }
 
   @Test
   void never_runs_on_this_machine_because_the_server_is_down() {
-    ServerShell.Finished compacted = shell(REFUSED).run(COMPACT, "n1");
+    ServerShell.FinishedCommand compacted = shell(REFUSED).run(COMPACT, "n1");
 
     assertEquals("'./ctl compact n1' failed with exit code 125: in n1", compacted.toString());
   }
@@ -53,14 +53,14 @@ class ServerShellTest {
   void runs_on_this_machine_if_the_image_has_no_shell() throws IOException {
     Files.writeString(folder.resolve("ctl"), "echo on this machine").toFile().setExecutable(true);
 
-    ServerShell.Finished compacted = shell(NO_PROGRAM).run(COMPACT, "n1");
+    ServerShell.FinishedCommand compacted = shell(NO_PROGRAM).run(COMPACT, "n1");
 
     assertEquals("'./ctl compact n1' succeeded: on this machine", compacted.toString());
   }
 
   @Test
   void never_runs_on_this_machine_with_the_data_folder_of_the_container() {
-    ServerShell.Finished emptied = shell(NO_PROGRAM).run(EMPTY, "n1");
+    ServerShell.FinishedCommand emptied = shell(NO_PROGRAM).run(EMPTY, "n1");
 
     assertTrue(!emptied.succeeded(), emptied::toString);
   }
@@ -106,7 +106,7 @@ class ServerShellTest {
     }
 
     @Override
-    public void put(String folder, String file, String text) {
+    public void writeFile(String folder, String file, String text) {
       throw new UnsupportedOperationException();
     }
 

@@ -187,7 +187,7 @@ class ComposeFileTest {
             "sharing of the folder " + folder.resolve("keys"),
             "sharing of the volume certs",
             "sharing of the volume pool"),
-        file.ignored(file.started(List.of())));
+        file.ignored(file.startedServices(List.of())));
   }
 
   @Test
@@ -234,7 +234,7 @@ class ComposeFileTest {
   }
 
   private static ComposeFile unresolved(Path file) throws IOException, MalformedYamlException {
-    return ComposeFile.unresolved(
+    return ComposeFile.readWithoutCompose(
         file,
         YamlParser.readWithAliases(file.toString(), Files.readString(file), ""),
         Map.of(),
@@ -292,7 +292,7 @@ class ComposeFileTest {
 
     assertEquals(
         List.of("db", "copy", "init"),
-        file.started(List.of()).stream().map(ComposeService::name).toList());
+        file.startedServices(List.of()).stream().map(ComposeService::name).toList());
     assertEquals(
         Map.of("SYNC", "never", "PRICE", "$5", "SIZE", "9"),
         service(file, "db").program().environment());
@@ -300,7 +300,7 @@ class ComposeFileTest {
     assertEquals(List.of(), service(file, "copy").network().ports());
     assertEquals(4, service(file, "copy").place().line());
     assertTrue(file.isAwaitedJob("init"));
-    assertEquals(List.of(), file.ignored(file.started(List.of("debug"))));
+    assertEquals(List.of(), file.ignored(file.startedServices(List.of("debug"))));
   }
 
   private void writeSeveralFiles() throws IOException {

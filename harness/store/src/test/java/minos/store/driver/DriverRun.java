@@ -27,7 +27,7 @@ final class DriverRun implements AutoCloseable {
             "",
             "",
             Isolation.STRICT_SERIALIZABLE,
-            ConnectionSettings.USUAL,
+            ConnectionSettings.DEFAULT,
             ""));
   }
 

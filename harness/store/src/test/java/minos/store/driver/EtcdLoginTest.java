@@ -47,7 +47,7 @@ class EtcdLoginTest {
             "root",
             password,
             Isolation.STRICT_SERIALIZABLE,
-            ConnectionSettings.USUAL,
+            ConnectionSettings.DEFAULT,
             ""));
   }
 

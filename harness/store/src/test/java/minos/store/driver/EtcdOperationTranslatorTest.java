@@ -77,20 +77,20 @@ class EtcdOperationTranslatorTest {
     assertEquals(
         ended(Op.Type.INFO, 3L, "HTTP 503: etcdserver: request timed out"),
         answered(WRITE, answer, 503));
-    assertEquals(ended(Op.Type.INFO, 3L, "no answer"), WRITE.doubtful("no answer", "n1"));
+    assertEquals(ended(Op.Type.INFO, 3L, "no answer"), WRITE.unclearOutcome("no answer", "n1"));
     assertEquals(
-        ended(Op.Type.INFO, List.of(3L, 4L), "no answer"), CAS.doubtful("no answer", "n1"));
+        ended(Op.Type.INFO, List.of(3L, 4L), "no answer"), CAS.unclearOutcome("no answer", "n1"));
   }
 
   @Test
   void takes_a_read_without_an_answer_as_not_done() {
     assertEquals(ended(Op.Type.FAIL, null, "HTTP 503: no reason"), answered(READ, "{}", 503));
-    assertEquals(ended(Op.Type.FAIL, null, "no answer"), READ.doubtful("no answer", "n1"));
+    assertEquals(ended(Op.Type.FAIL, null, "no answer"), READ.unclearOutcome("no answer", "n1"));
   }
 
   @Test
   void takes_what_was_never_sent_as_not_done() {
-    assertEquals(ended(Op.Type.FAIL, 3L, "refused"), WRITE.unsent("refused", "n1"));
+    assertEquals(ended(Op.Type.FAIL, 3L, "refused"), WRITE.unsentOutcome("refused", "n1"));
   }
 
   @Test

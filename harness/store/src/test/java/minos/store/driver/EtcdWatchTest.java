@@ -44,13 +44,13 @@ class EtcdWatchTest {
     var etcd = new DriverSettings.Server("n1", "http://127.0.0.1:" + server.getAddress().getPort());
     var settings =
         new DriverSettings(
-            List.of(etcd), "", "", Isolation.STRICT_SERIALIZABLE, ConnectionSettings.USUAL, "");
+            List.of(etcd), "", "", Isolation.STRICT_SERIALIZABLE, ConnectionSettings.DEFAULT, "");
     List<List<?>> taken = new ArrayList<>();
 
     try (EtcdGateway gateway = new EtcdGateway(settings);
         EtcdWatch watch = new EtcdWatch(gateway, etcd, "p", 7, true, 1)) {
       while (!watch.hasEnded()) {
-        taken.addAll(watch.take(Duration.ofMillis(10)));
+        taken.addAll(watch.drain(Duration.ofMillis(10)));
       }
     } finally {
       server.stop(0);

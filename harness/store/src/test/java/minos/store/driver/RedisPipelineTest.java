@@ -85,6 +85,6 @@ class RedisPipelineTest {
     return RedisConnection.open(
         new DriverSettings.Server("n1", server.address()),
         new DriverSettings(
-            List.of(), "", "", Isolation.STRICT_SERIALIZABLE, ConnectionSettings.USUAL, ""));
+            List.of(), "", "", Isolation.STRICT_SERIALIZABLE, ConnectionSettings.DEFAULT, ""));
   }
 }

@@ -99,7 +99,7 @@ class RedisPrefixTest {
         "",
         "",
         Isolation.STRICT_SERIALIZABLE,
-        ConnectionSettings.USUAL,
+        ConnectionSettings.DEFAULT,
         PREFIX);
   }
 }

@@ -133,7 +133,7 @@ class SqlClientTest {
     ", false"
   })
   void knows_which_errors_of_a_commit_mean_a_rollback(String state, boolean rolledBack) {
-    assertEquals(rolledBack, SqlConnection.rolledBack(new SQLException("it failed", state)));
+    assertEquals(rolledBack, SqlConnection.impliesRollback(new SQLException("it failed", state)));
   }
 
   @ParameterizedTest(name = "{0}")
@@ -155,7 +155,7 @@ class SqlClientTest {
             "",
             "",
             Isolation.STRICT_SERIALIZABLE,
-            ConnectionSettings.USUAL,
+            ConnectionSettings.DEFAULT,
             "minos_1_");
     try (DriverRun other = new DriverRun(StoreProtocol.JDBC, database("shared"));
         DriverRun run = new DriverRun(StoreProtocol.JDBC, attached);

@@ -157,12 +157,12 @@ class GrpcRequestTest {
             .formatted(proto, server.getPort(), method, keys);
     return StoreDescriptionParser.read("s.yaml", text, folder, StoreChoices.NONE)
         .clients()
-        .call(WRITE);
+        .requestFor(WRITE);
   }
 
   private RequestResult send(RequestDescription call) {
     try (RequestSender sender = new RequestSender(folder, Optional.empty())) {
-      return sender.askWhole(
+      return sender.askForCompleteAnswer(
           call,
           Map.of("key", "k", "value", "18446744073709551615"),
           Duration.ofSeconds(30),

@@ -54,7 +54,7 @@ class TlsSettingsTest {
                   name + ".key",
                   "-out",
                   name + ".pem")
-              .in(folder)
+              .inFolder(folder)
               .run(Duration.ofSeconds(30));
       assumeTrue(made.succeeded(), "needs openssl");
     }

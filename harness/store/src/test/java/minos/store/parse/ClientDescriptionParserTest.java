@@ -26,8 +26,8 @@ class ClientDescriptionParserTest {
 
   @Test
   void pipelines_requests_only_for_Redis() throws Exception {
-    assertTrue(read("client: {redis: '{address}:{client}'}").clients().pipelineRequests());
-    assertFalse(read("client: {etcd: 'http://{address}:{client}'}").clients().pipelineRequests());
+    assertTrue(read("client: {redis: '{address}:{client}'}").clients().canPipeline());
+    assertFalse(read("client: {etcd: 'http://{address}:{client}'}").clients().canPipeline());
   }
 
   @Test

@@ -48,7 +48,12 @@ class ComposeSelectionParserTest {
         List.of("db1", "db2"),
         store.mainRole().services().stream().map(ComposeService::name).toList());
     assertEquals(
-        "a", store.mainRole().image("n1", store.mainRole().initial("n1"), "").orElseThrow().name());
+        "a",
+        store
+            .mainRole()
+            .image("n1", store.mainRole().initialVersion("n1"), "")
+            .orElseThrow()
+            .name());
     assertEquals(7000, store.mainRole().server().ports().getFirst().number().orElseThrow());
   }
 

@@ -38,10 +38,10 @@ class DescriptionRulesTest {
         IntStream.rangeClosed(1, 3).mapToObj(DescriptionRulesTest::server).toList();
     ClusterPlaceholders cluster = new ClusterPlaceholders(store, all, all);
 
-    assertEquals(List.of("first"), store.mainRole().server().words(cluster.ofServer("n1")));
+    assertEquals(List.of("first"), store.mainRole().server().commandWords(cluster.ofServer("n1")));
     assertEquals(
         List.of("kv", "2", "n1,101;n2,102;n3,103", "101"),
-        store.mainRole().server().words(cluster.ofServer("n3")));
+        store.mainRole().server().commandWords(cluster.ofServer("n3")));
   }
 
   @Test
@@ -55,7 +55,8 @@ class DescriptionRulesTest {
 
     assertEquals(Path.of("/d1"), program.folder());
     assertEquals(
-        List.of("kv", Path.of("pom.xml").toAbsolutePath().toString(), "src"), program.words());
+        List.of("kv", Path.of("pom.xml").toAbsolutePath().toString(), "src"),
+        program.commandLine());
   }
 
   @Test
@@ -65,7 +66,7 @@ class DescriptionRulesTest {
     Completion read =
         read("command: kv")
             .clients()
-            .call(op)
+            .requestFor(op)
             .completion(op, new RequestResult.Answer(4, "", ""), "n1");
 
     assertEquals(Op.Type.FAIL, read.type());

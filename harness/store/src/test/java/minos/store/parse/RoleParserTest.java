@@ -57,7 +57,7 @@ class RoleParserTest {
     Roles roles = read(STORE, StoreChoices.NONE).nodeRoles();
 
     assertEquals(
-        "meta n1 n2 n3 · data n4 n5 · backup n6 (helper) · later n7 n8 (spare)", roles.inWords());
+        "meta n1 n2 n3 · data n4 n5 · backup n6 (helper) · later n7 n8 (spare)", roles.describe());
     assertEquals(List.of("n4", "n5"), roles.clientNodes());
   }
 
@@ -75,7 +75,7 @@ class RoleParserTest {
         "a spare knows the role that it joins");
     assertEquals(
         List.of("./client", "n3:1,n4:1"),
-        cluster.store().clients().program().orElseThrow().command("n3", cluster).words());
+        cluster.store().clients().program().orElseThrow().command("n3", cluster).commandLine());
   }
 
   @Test
@@ -90,7 +90,7 @@ class RoleParserTest {
             .files()
             .templates()
             .getFirst()
-            .fill(cluster(store).ofServer("n5").texts()));
+            .fill(cluster(store).ofServer("n5").asStrings()));
   }
 
   @Test
@@ -118,7 +118,7 @@ class RoleParserTest {
             "compose: c.yml\nroles: {db: }\nclient: {redis: 'a:1'}",
             new StoreChoices(Map.of(), Map.of("", 3)));
 
-    assertEquals("db n1 n2 n3 · init n4 (helper) · ui n5 (helper)", store.nodeRoles().inWords());
+    assertEquals("db n1 n2 n3 · init n4 (helper) · ui n5 (helper)", store.nodeRoles().describe());
     assertTrue(store.role("init").start().isJob());
     assertEquals(
         List.of(List.of(), List.of("n4"), List.of()),
@@ -190,6 +190,7 @@ class RoleParserTest {
   }
 
   private static String command(ClusterPlaceholders cluster, String node) {
-    return String.join(" ", cluster.store().roleOf(node).server().words(cluster.ofServer(node)));
+    return String.join(
+        " ", cluster.store().roleOf(node).server().commandWords(cluster.ofServer(node)));
   }
 }

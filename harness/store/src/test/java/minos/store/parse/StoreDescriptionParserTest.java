@@ -61,7 +61,7 @@ class StoreDescriptionParserTest {
             .mainRole()
             .server()
             .command(values(store, 2, List.of(site(1), site(2), site(3))))
-            .words());
+            .commandLine());
   }
 
   @Test
@@ -69,7 +69,7 @@ class StoreDescriptionParserTest {
     StoreDescription etcd = StoreDescriptionParser.read(PROGRAMS.resolve("etcd.yaml"));
 
     List<String> words =
-        etcd.mainRole().server().command(values(etcd, 1, List.of(site(1), site(2)))).words();
+        etcd.mainRole().server().command(values(etcd, 1, List.of(site(1), site(2)))).commandLine();
 
     assertTrue(words.contains("http://127.0.9.1:201"), words::toString);
     assertEquals("n1=http://127.0.0.1:401,n2=http://127.0.0.1:402", words.getLast());
@@ -89,8 +89,8 @@ class StoreDescriptionParserTest {
 
     assertEquals(
         List.of(program.toString(), "101"),
-        server.command(values(store, 1, List.of(site(1)))).words());
-    assertEquals(List.of("kv", "101"), server.words(values(store, 1, List.of(site(1)))));
+        server.command(values(store, 1, List.of(site(1)))).commandLine());
+    assertEquals(List.of("kv", "101"), server.commandWords(values(store, 1, List.of(site(1)))));
   }
 
   @Test

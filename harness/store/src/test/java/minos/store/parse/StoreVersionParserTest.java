@@ -52,9 +52,9 @@ class StoreVersionParserTest {
     LocalProgram old = command(versions.named("old"));
     LocalProgram changed = command(versions.named("new"));
 
-    assertEquals(List.of("./store-1.0", "n1"), old.words());
+    assertEquals(List.of("./store-1.0", "n1"), old.commandLine());
     assertEquals(Map.of("LOG", "all", "MODE", "safe"), old.environment());
-    assertEquals(List.of("./store-1.1", "n1"), changed.words());
+    assertEquals(List.of("./store-1.1", "n1"), changed.commandLine());
     assertEquals(Map.of("LOG", "all", "MODE", "fast"), changed.environment());
     assertTrue(versions.canDowngrade());
   }

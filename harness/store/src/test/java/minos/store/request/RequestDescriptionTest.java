@@ -139,7 +139,8 @@ class RequestDescriptionTest {
 
   private static Completion completion(
       StoreDescription description, String operation, RequestResult said) {
-    RequestDescription call = Objects.requireNonNull(description.clients().calls().get(operation));
+    RequestDescription call =
+        Objects.requireNonNull(description.clients().requests().get(operation));
     Object value = operation.equals("cas") ? List.of(1L, 2L) : null;
     return call.completion(
         new Op(0, 0, 0, Op.Type.INVOKE, operation, 1L, value, Map.of()), said, "n1");

@@ -60,9 +60,9 @@ class ShellQuotingTest {
             .toList());
     assertEquals(
         "a b",
-        Objects.requireNonNull(store.clients().calls().get("read"))
+        Objects.requireNonNull(store.clients().requests().get("read"))
             .request()
-            .texts()
+            .templates()
             .getLast()
             .fill(values));
   }

@@ -28,12 +28,12 @@ import org.apache.commons.compress.archivers.tar.TarArchiveInputStream;
 
 /** Copies the output and files of a container, which need not be running. */
 public final class ContainerLogs {
-  private static final int LAST_CHARACTERS = 1 << 14;
+  private static final int TAIL_LENGTH = 1 << 14;
 
   private ContainerLogs() {}
 
   /** Output and errors of a container; empty if the engine has removed it, or is about to. */
-  public static String text(Engine engine, String container) {
+  public static String readAll(Engine engine, String container) {
     ByteArrayOutputStream text = new ByteArrayOutputStream();
     copy(engine, container, false, text::writeBytes);
     return text.toString(StandardCharsets.UTF_8);
@@ -63,24 +63,27 @@ public final class ContainerLogs {
         });
   }
 
-  /** The last lines of the output: as many as {@link #lastOutput} needs characters. */
-  public static String end(Engine engine, String container) {
-    ByteArrayOutputStream end = new ByteArrayOutputStream();
-    copy(engine.client().logContainerCmd(container).withTail(LAST_CHARACTERS), end::writeBytes);
-    return end.toString(StandardCharsets.UTF_8);
+  /**
+   * The last lines of the output: one line for each character that {@link #lastOutput} needs, which
+   * is always enough.
+   */
+  public static String tail(Engine engine, String container) {
+    ByteArrayOutputStream tail = new ByteArrayOutputStream();
+    copy(engine.client().logContainerCmd(container).withTail(TAIL_LENGTH), tail::writeBytes);
+    return tail.toString(StandardCharsets.UTF_8);
   }
 
   /** The last error in the output, or the end of the output, in one line. */
   public static String lastOutput(Engine engine, String container) {
-    String text = end(engine, container);
+    String text = tail(engine, container);
     String last =
-        CrashReasonFinder.in(text.substring(Math.max(0, text.length() - LAST_CHARACTERS)));
+        CrashReasonFinder.reasonIn(text.substring(Math.max(0, text.length() - TAIL_LENGTH)));
     return last.isEmpty() ? "none" : last;
   }
 
   /**
-   * Copies the output of containers to {@code container.log} in a folder, and files of the last
-   * one.
+   * Copies the output of containers to {@code container.log} in a folder, and copies files from the
+   * last container.
    *
    * @param files see {@link FileGlob}
    */
@@ -110,28 +113,28 @@ public final class ContainerLogs {
       times = new LogArrivalTimes.Recorder(file);
     }
 
-    void add(byte[] part) {
+    void add(byte[] frame) {
       int space = 0;
-      while (space < part.length && part[space] != ' ') {
+      while (space < frame.length && frame[space] != ' ') {
         space++;
       }
       try {
-        addAfterTime(part, space);
+        addWithoutTimestamp(frame, space);
       } catch (IOException e) {
         throw new UncheckedIOException(e);
       }
     }
 
-    private void addAfterTime(byte[] part, int space) throws IOException {
+    private void addWithoutTimestamp(byte[] frame, int space) throws IOException {
       try {
-        Instant received = Instant.parse(new String(part, 0, space, StandardCharsets.US_ASCII));
-        int text = Math.min(space + 1, part.length);
-        log.write(part, text, part.length - text);
-        size += part.length - text;
-        times.reached(size, received);
+        Instant received = Instant.parse(new String(frame, 0, space, StandardCharsets.US_ASCII));
+        int textStart = Math.min(space + 1, frame.length);
+        log.write(frame, textStart, frame.length - textStart);
+        size += frame.length - textStart;
+        times.recordSize(size, received);
       } catch (DateTimeParseException e) {
-        log.write(part); // This engine gives no times.
-        size += part.length;
+        log.write(frame); // This engine sends no timestamps.
+        size += frame.length;
       }
     }
 
@@ -147,13 +150,13 @@ public final class ContainerLogs {
    * container is being removed.
    */
   private static void copy(
-      Engine engine, String container, boolean withTimes, Consumer<byte[]> to) {
-    copy(engine.client().logContainerCmd(container).withTimestamps(withTimes).withTailAll(), to);
+      Engine engine, String container, boolean withTimes, Consumer<byte[]> sink) {
+    copy(engine.client().logContainerCmd(container).withTimestamps(withTimes).withTailAll(), sink);
   }
 
-  private static void copy(LogContainerCmd logs, Consumer<byte[]> to) {
+  private static void copy(LogContainerCmd logs, Consumer<byte[]> sink) {
     try {
-      logs.withStdOut(true).withStdErr(true).exec(payloadsTo(to)).awaitCompletion();
+      logs.withStdOut(true).withStdErr(true).exec(payloadsTo(sink)).awaitCompletion();
     } catch (ConflictException | NotFoundException e) {
       // The engine gives no logs of a container that it removes.
     } catch (InterruptedException e) {
@@ -163,11 +166,11 @@ public final class ContainerLogs {
   }
 
   /** Passes on the bytes that the engine sends of a container's or a command's output. */
-  public static ResultCallback.Adapter<Frame> payloadsTo(Consumer<byte[]> to) {
+  public static ResultCallback.Adapter<Frame> payloadsTo(Consumer<byte[]> sink) {
     return new ResultCallback.Adapter<>() {
       @Override
       public void onNext(Frame frame) {
-        to.accept(frame.getPayload());
+        sink.accept(frame.getPayload());
       }
     };
   }
@@ -182,13 +185,13 @@ public final class ContainerLogs {
       for (TarArchiveEntry entry = tar.getNextEntry(); entry != null; entry = tar.getNextEntry()) {
         Path file = root.resolveSibling(entry.getName()).normalize();
         if (entry.isFile() && file.startsWith(root) && files.matches(file)) {
-          Path target = folder.resolve(files.collected(file));
+          Path target = folder.resolve(files.relativeCopyPath(file));
           Files.createDirectories(target.getParent());
           Files.copy(tar, target, StandardCopyOption.REPLACE_EXISTING);
         }
       }
     } catch (NotFoundException e) {
-      // The node has never written it.
+      // The node has never written these files.
     }
   }
 }

@@ -16,16 +16,16 @@ public record DockerObjectRemover(Engine engine) {
   private static final MinosLog LOG = MinosLog.of(DockerObjectRemover.class);
 
   /** Kills and removes a container with its anonymous volumes. */
-  public boolean container(String id) {
-    return done(
+  public boolean removeContainer(String id) {
+    return tryRemove(
         "container " + id,
         () ->
             engine.client().removeContainerCmd(id).withForce(true).withRemoveVolumes(true).exec());
   }
 
   /** Removes a volume; if it contains the file of a {@link LoopDisk}, releases that first. */
-  public boolean volume(String name) {
-    return done(
+  public boolean removeVolume(String name) {
+    return tryRemove(
         "volume " + name,
         () -> {
           InspectVolumeResponse volume = engine.client().inspectVolumeCmd(name).exec();
@@ -45,11 +45,11 @@ public record DockerObjectRemover(Engine engine) {
     }
   }
 
-  public boolean network(String name) {
-    return done("network " + name, () -> engine.client().removeNetworkCmd(name).exec());
+  public boolean removeNetwork(String name) {
+    return tryRemove("network " + name, () -> engine.client().removeNetworkCmd(name).exec());
   }
 
-  private static boolean done(String what, Runnable removal) {
+  private static boolean tryRemove(String what, Runnable removal) {
     try {
       removal.run();
       return true;

@@ -19,10 +19,10 @@ import org.testcontainers.dockerclient.TransportConfig;
 import org.testcontainers.utility.TestcontainersConfiguration;
 
 /**
- * Finds the engine by the settings of Testcontainers, and by those of Docker that its Java client
- * does not handle as the docker command does.
+ * Finds the engine from the Testcontainers settings, and from the Docker settings that the Java
+ * client handles differently from the docker command.
  *
- * @param environment variables by name
+ * @param environment the environment variables, by name
  */
 public record DockerSettings(Map<String, String> environment) {
   private static final int PORT = 2375;
@@ -32,27 +32,27 @@ public record DockerSettings(Map<String, String> environment) {
     return environment.getOrDefault(name, "");
   }
 
-  private Path folder() {
+  private Path configFolder() {
     return variable("DOCKER_CONFIG").isEmpty()
         ? Path.of(environment.getOrDefault("HOME", "/root"), ".docker")
         : Path.of(variable("DOCKER_CONFIG"));
   }
 
   /**
-   * The engines to try: the one that Testcontainers would choose first, and other sockets that
-   * exist, unless the user has named one.
+   * The engines to try: the first choice of Testcontainers and, unless the user has named an
+   * engine, any other sockets that exist.
    */
   public List<TransportConfig> engines() {
     if (variable("DOCKER_HOST").startsWith(SshTunnel.SCHEME + ":")) {
-      // Testcontainers does not support it.
+      // Testcontainers does not support ssh endpoints.
       return List.of(
           TransportConfig.builder().dockerHost(URI.create(variable("DOCKER_HOST"))).build());
     }
     if (!variable("DOCKER_TLS_VERIFY").isEmpty()) {
-      // Unlike the docker command, the Java client has no default for it.
-      System.setProperty("DOCKER_CERT_PATH", certificates());
+      // Unlike the docker command, the Java client has no default certificate path.
+      System.setProperty("DOCKER_CERT_PATH", certificateFolder());
     }
-    boolean isNamed =
+    boolean isHostConfigured =
         Stream.of("tc.host", "docker.host")
             .anyMatch(name ->
                 TestcontainersConfiguration.getInstance().getEnvVarOrUserProperty(name, null)
@@ -60,19 +60,19 @@ public record DockerSettings(Map<String, String> environment) {
     Map<URI, TransportConfig> engines = new LinkedHashMap<>();
     for (DockerClientProviderStrategy strategy :
         ServiceLoader.load(DockerClientProviderStrategy.class)) {
-      if (isNamed && !engines.isEmpty()) {
+      if (isHostConfigured && !engines.isEmpty()) {
         break;
       }
       if (Attempt.at(strategy::getTransportConfig)
-          instanceof Attempt.Succeeded<TransportConfig>(TransportConfig found)) {
-        URI endpoint = complete(found.getDockerHost());
+          instanceof Attempt.Succeeded<TransportConfig>(TransportConfig config)) {
+        URI endpoint = withDefaultPort(config.getDockerHost());
         if (engines.isEmpty()
             || ("unix".equals(endpoint.getScheme()) && Files.exists(Path.of(endpoint.getPath())))) {
           engines.putIfAbsent(
               endpoint,
               TransportConfig.builder()
                   .dockerHost(endpoint)
-                  .sslConfig(found.getSslConfig())
+                  .sslConfig(config.getSslConfig())
                   .build());
         }
       }
@@ -81,14 +81,14 @@ public record DockerSettings(Map<String, String> environment) {
   }
 
   /** The folder with the TLS certificates. */
-  String certificates() {
+  String certificateFolder() {
     return variable("DOCKER_CERT_PATH").isEmpty()
-        ? folder().toString()
+        ? configFolder().toString()
         : variable("DOCKER_CERT_PATH");
   }
 
   /** Adds Docker's default port to a TCP endpoint without a port. */
-  URI complete(URI endpoint) {
+  URI withDefaultPort(URI endpoint) {
     if (!"tcp".equals(endpoint.getScheme()) || endpoint.getPort() >= 0) {
       return endpoint;
     }
@@ -110,7 +110,7 @@ public record DockerSettings(Map<String, String> environment) {
         context.isEmpty()
             || context.equals("default")
             || Files.exists(
-                folder()
+                configFolder()
                     .resolve("contexts/meta")
                     .resolve(HexFormat.of().formatHex(Sha256.of(context)))
                     .resolve("meta.json"));
@@ -118,7 +118,7 @@ public record DockerSettings(Map<String, String> environment) {
   }
 
   private String currentContext() {
-    Path file = folder().resolve("config.json");
+    Path file = configFolder().resolve("config.json");
     try {
       return Files.exists(file)
           ? JsonTrees.JSON.readTree(file.toFile()).path("currentContext").asText()

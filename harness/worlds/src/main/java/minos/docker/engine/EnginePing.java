@@ -27,9 +27,9 @@ public final class EnginePing {
    * Why no engine responds at this endpoint; empty if one does, or if the endpoint is a TCP
    * address.
    *
-   * @param patience time limit for a response, since a busy engine may be slow
+   * @param timeout time limit for a response, since a busy engine may be slow
    */
-  public static Optional<String> refusal(URI endpoint, Duration patience) {
+  public static Optional<String> whyUnreachable(URI endpoint, Duration timeout) {
     String scheme = String.valueOf(endpoint.getScheme());
     if (!scheme.equals("unix")) {
       return scheme.equals("tcp")
@@ -41,13 +41,13 @@ public final class EnginePing {
       return Optional.of("no such socket");
     }
     try (SocketChannel channel = SocketChannel.open(UnixDomainSocketAddress.of(socket));
-        Selector answers = Selector.open()) {
+        Selector selector = Selector.open()) {
       channel.write(PING.duplicate());
       channel.configureBlocking(false);
-      channel.register(answers, SelectionKey.OP_READ);
-      return answers.select(patience.toMillis()) > 0
+      channel.register(selector, SelectionKey.OP_READ);
+      return selector.select(timeout.toMillis()) > 0
           ? Optional.empty()
-          : Optional.of("no response within " + patience.toMillis() + " ms");
+          : Optional.of("no response within " + timeout.toMillis() + " ms");
     } catch (IOException e) {
       String why = String.valueOf(e.getMessage());
       return Optional.of(

@@ -14,11 +14,11 @@ public final class EngineRequirements {
    * <p>A rootless engine on a machine with cgroup v1 has no control groups. It starts containers,
    * but can neither list nor pause their processes, so that no kill or pause can be proven.
    */
-  public static Optional<String> unmet(Engine engine) {
-    return unmet(driver(engine));
+  public static Optional<String> whyUnusable(Engine engine) {
+    return whyUnusable(driver(engine));
   }
 
-  static Optional<String> unmet(String cgroupDriver) {
+  static Optional<String> whyUnusable(String cgroupDriver) {
     return cgroupDriver.equals("none")
         ? Optional.of(
             "this rootless Docker engine cannot list or pause the processes of a container,"
@@ -30,7 +30,7 @@ public final class EngineRequirements {
     try {
       return String.valueOf(engine.client().infoCmd().exec().getCGroupDriver());
     } catch (DockerException e) {
-      return ""; // An engine without this answer, such as Podman, is tried.
+      return ""; // Try the engine anyway if it does not report its driver, as with Podman.
     }
   }
 }

@@ -26,13 +26,13 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Finds and removes the containers, volumes and networks that killed runs of Minos left in an
- * engine. Identified by labels; never touches running Minos processes, or clusters that a user
- * wants to keep.
+ * engine. Identifies them by labels; never touches the resources of running Minos processes, or
+ * clusters that a user wants to keep.
  */
 public final class LeftoverRemover {
   private static final MinosLog LOG = MinosLog.of(LeftoverRemover.class);
-  private static final Duration REMOVAL_LIMIT = Duration.ofSeconds(3);
-  private static final String MINE = DockerLabels.MINOS + "=1";
+  private static final Duration REMOVAL_TIMEOUT = Duration.ofSeconds(3);
+  private static final String MINOS_LABEL_FILTER = DockerLabels.MINOS + "=1";
 
   private LeftoverRemover() {}
 
@@ -47,7 +47,7 @@ public final class LeftoverRemover {
   /**
    * A container, volume or network of a killed run.
    *
-   * @param run that made it
+   * @param run the name of the run that created it
    */
   public record Leftover(Kind kind, String name, String run) {
     @Override
@@ -58,15 +58,15 @@ public final class LeftoverRemover {
 
   /** Finds all resources whose Minos process has ended. */
   public static List<Leftover> find(Engine engine) throws ClusterFailed {
-    List<Leftover> found = new ArrayList<>(labelled(engine, LeftoverRemover::isAbandoned));
+    List<Leftover> leftovers = new ArrayList<>(findByLabels(engine, LeftoverRemover::isAbandoned));
     TemporaryFolders.abandoned()
-        .forEach(folder -> found.add(new Leftover(Kind.FOLDER, folder.toString(), "build")));
-    return List.copyOf(found);
+        .forEach(folder -> leftovers.add(new Leftover(Kind.FOLDER, folder.toString(), "build")));
+    return List.copyOf(leftovers);
   }
 
   /** The commands that remove the kept clusters, including those of running Minos processes. */
-  public static List<String> kept(Engine engine) throws ClusterFailed {
-    return labelled(engine, labels -> labels.containsKey(DockerLabels.KEPT)).stream()
+  public static List<String> keptClusterRemovals(Engine engine) throws ClusterFailed {
+    return findByLabels(engine, labels -> labels.containsKey(DockerLabels.KEPT)).stream()
         .map(Leftover::run)
         .distinct()
         .map(ContainerSpec::removal)
@@ -80,34 +80,34 @@ public final class LeftoverRemover {
    * @throws ClusterFailed if any of it is still there
    */
   public static List<Leftover> remove(Engine engine) throws ClusterFailed {
-    List<Leftover> found = find(engine);
+    List<Leftover> leftovers = find(engine);
     DockerObjectRemover removal = new DockerObjectRemover(engine);
-    for (Leftover leftover : found) {
+    for (Leftover leftover : leftovers) {
       LOG.info("removing {} of killed run {}", leftover, leftover.run());
       switch (leftover.kind()) {
-        case CONTAINER -> removal.container(leftover.name());
-        case VOLUME -> removal.volume(leftover.name());
-        case NETWORK -> removal.network(leftover.name());
+        case CONTAINER -> removal.removeContainer(leftover.name());
+        case VOLUME -> removal.removeVolume(leftover.name());
+        case NETWORK -> removal.removeNetwork(leftover.name());
         case FOLDER -> Folders.deleteTemporary(Path.of(leftover.name()));
       }
     }
-    requireGone(engine, found);
-    return found;
+    requireGone(engine, leftovers);
+    return leftovers;
   }
 
   /**
    * Fails if leftovers remain; waits a moment first, since another Minos process may be removing
    * them.
    */
-  private static void requireGone(Engine engine, List<Leftover> found) throws ClusterFailed {
-    List<Leftover> left = new ArrayList<>(found);
+  private static void requireGone(Engine engine, List<Leftover> leftovers) throws ClusterFailed {
+    List<Leftover> remaining = new ArrayList<>(leftovers);
     Polling.Condition<ClusterFailed> areGone =
         () -> {
-          left.retainAll(find(engine));
-          return left.isEmpty();
+          remaining.retainAll(find(engine));
+          return remaining.isEmpty();
         };
-    if (!left.isEmpty() && !Polling.untilAnswered(REMOVAL_LIMIT, areGone)) {
-      throw new ClusterFailed("cannot remove leftovers of a killed run: " + left);
+    if (!remaining.isEmpty() && !Polling.untilAnswered(REMOVAL_TIMEOUT, areGone)) {
+      throw new ClusterFailed("cannot remove leftovers of a killed run: " + remaining);
     }
   }
 
@@ -115,7 +115,7 @@ public final class LeftoverRemover {
    * Summarizes leftovers in one line for each run: {@code raft-kv-register-2026: 5 containers, 5
    * volumes, 1 network}.
    */
-  public static List<String> byRun(List<Leftover> leftovers) {
+  public static List<String> summarizeByRun(List<Leftover> leftovers) {
     Map<String, Map<Kind, Long>> counts =
         leftovers.stream()
             .collect(
@@ -143,47 +143,52 @@ public final class LeftoverRemover {
     return !labels.containsKey(DockerLabels.KEPT) && owner.filter(OwnerProcess::isGone).isPresent();
   }
 
-  private static List<Leftover> labelled(Engine engine, Predicate<Map<String, String>> wanted)
-      throws ClusterFailed {
-    List<Leftover> found = new ArrayList<>();
+  private static List<Leftover> findByLabels(
+      Engine engine, Predicate<Map<String, String>> labelFilter) throws ClusterFailed {
+    List<Leftover> leftovers = new ArrayList<>();
     try {
       for (Container container :
           engine
               .client()
               .listContainersCmd()
               .withShowAll(true)
-              .withLabelFilter(List.of(MINE))
+              .withLabelFilter(List.of(MINOS_LABEL_FILTER))
               .exec()) {
         String name = container.getNames()[0].replaceFirst("^/", "");
-        add(found, wanted, Kind.CONTAINER, name, container.getLabels());
+        add(leftovers, labelFilter, Kind.CONTAINER, name, container.getLabels());
       }
       var volumes =
-          engine.client().listVolumesCmd().withFilter("label", List.of(MINE)).exec().getVolumes();
+          engine
+              .client()
+              .listVolumesCmd()
+              .withFilter("label", List.of(MINOS_LABEL_FILTER))
+              .exec()
+              .getVolumes();
       if (volumes != null) {
-        volumes.forEach(
-            volume -> add(found, wanted, Kind.VOLUME, volume.getName(), volume.getLabels()));
+        volumes.forEach(volume ->
+            add(leftovers, labelFilter, Kind.VOLUME, volume.getName(), volume.getLabels()));
       }
       engine
           .client()
           .listNetworksCmd()
-          .withFilter("label", List.of(MINE))
+          .withFilter("label", List.of(MINOS_LABEL_FILTER))
           .exec()
-          .forEach(
-              network -> add(found, wanted, Kind.NETWORK, network.getName(), network.getLabels()));
+          .forEach(network ->
+              add(leftovers, labelFilter, Kind.NETWORK, network.getName(), network.getLabels()));
     } catch (DockerException e) {
       throw new ClusterFailed("cannot list the containers of Docker: " + Engine.reason(e), e);
     }
-    return List.copyOf(found);
+    return List.copyOf(leftovers);
   }
 
   private static void add(
-      List<Leftover> found,
-      Predicate<Map<String, String>> wanted,
+      List<Leftover> leftovers,
+      Predicate<Map<String, String>> labelFilter,
       Kind kind,
       String name,
       @Nullable Map<String, String> labels) {
-    if (labels != null && wanted.test(labels)) {
-      found.add(new Leftover(kind, name, labels.getOrDefault(DockerLabels.RUN, "")));
+    if (labels != null && labelFilter.test(labels)) {
+      leftovers.add(new Leftover(kind, name, labels.getOrDefault(DockerLabels.RUN, "")));
     }
   }
 }

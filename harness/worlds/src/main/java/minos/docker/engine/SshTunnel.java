@@ -13,20 +13,20 @@ import java.util.Map;
 import minos.local.LocalProgram;
 
 /**
- * Forwards the socket of a remote engine to a local one, with the user's own ssh, keys and
- * settings. Minos uses one tunnel per engine, which ends with its process.
+ * Forwards the socket of a remote engine to a local socket, with the user's own ssh, keys and
+ * settings. Minos uses one tunnel per engine, which ends when Minos exits.
  *
  * @param socket the local socket of the engine
- * @param host the real name of the Docker host, which may be an alias in the settings of ssh
+ * @param host the real name of the Docker host, after resolving any alias in the ssh settings
  */
 public record SshTunnel(Process ssh, URI socket, String host) {
   public static final String SCHEME = "ssh";
 
   private static final String READY = "minos-tunnel-ready";
-  private static final String USUAL_SOCKET = "/var/run/docker.sock";
-  private static final String HOST = "hostname ";
-  private static final Duration LIMIT = Duration.ofSeconds(10);
-  private static final Map<URI, SshTunnel> OPEN = new HashMap<>();
+  private static final String DEFAULT_SOCKET = "/var/run/docker.sock";
+  private static final String HOSTNAME_PREFIX = "hostname ";
+  private static final Duration CONFIG_LOOKUP_TIMEOUT = Duration.ofSeconds(10);
+  private static final Map<URI, SshTunnel> OPEN_TUNNELS = new HashMap<>();
 
   /**
    * Opens a tunnel, or returns the open one.
@@ -35,10 +35,10 @@ public record SshTunnel(Process ssh, URI socket, String host) {
    * @throws IOException if ssh is missing or fails; the message is its last output
    */
   public static synchronized SshTunnel to(URI engine) throws IOException {
-    SshTunnel tunnel = OPEN.get(engine);
+    SshTunnel tunnel = OPEN_TUNNELS.get(engine);
     if (tunnel == null || !tunnel.ssh.isAlive()) {
       tunnel = open(engine);
-      OPEN.put(engine, tunnel);
+      OPEN_TUNNELS.put(engine, tunnel);
     }
     return tunnel;
   }
@@ -50,28 +50,29 @@ public record SshTunnel(Process ssh, URI socket, String host) {
     Path folder = Files.createTempDirectory("minos-ssh-");
     Path socket = folder.resolve("docker.sock");
     folder.toFile().deleteOnExit();
-    socket.toFile().deleteOnExit(); // the last one named goes first
-    Process ssh = LocalProgram.of(words(engine, socket)).detached().start();
-    List<String> said = new ArrayList<>();
+    socket.toFile().deleteOnExit(); // files are deleted in reverse order of registration
+    Process ssh = LocalProgram.of(sshCommand(engine, socket)).detached().start();
+    List<String> outputLines = new ArrayList<>();
     BufferedReader output = ssh.inputReader();
     for (String line = output.readLine(); line != null; line = output.readLine()) {
       if (line.equals(READY)) {
         return new SshTunnel(ssh, URI.create("unix://" + socket), host(engine));
       }
-      said.add(line.strip());
+      outputLines.add(line.strip());
     }
-    throw new IOException(said.isEmpty() ? "ssh exited without any output" : said.getLast());
+    throw new IOException(
+        outputLines.isEmpty() ? "ssh exited without any output" : outputLines.getLast());
   }
 
   /** Resolves an alias of the user's ssh settings. */
   private static String host(URI engine) {
-    String asked = SCHEME + "://" + engine.getRawAuthority();
-    return LocalProgram.of("ssh", "-G", asked)
-        .run(LIMIT)
+    String destination = SCHEME + "://" + engine.getRawAuthority();
+    return LocalProgram.of("ssh", "-G", destination)
+        .run(CONFIG_LOOKUP_TIMEOUT)
         .output()
         .lines()
-        .filter(line -> line.startsWith(HOST))
-        .map(line -> line.substring(HOST.length()))
+        .filter(line -> line.startsWith(HOSTNAME_PREFIX))
+        .map(line -> line.substring(HOSTNAME_PREFIX.length()))
         .findFirst()
         .orElse(engine.getHost());
   }
@@ -79,8 +80,8 @@ public record SshTunnel(Process ssh, URI socket, String host) {
   /**
    * The command that starts ssh, without prompts: nobody would answer them in an unattended run.
    */
-  static List<String> words(URI engine, Path socket) {
-    String there = engine.getPath().length() > 1 ? engine.getPath() : USUAL_SOCKET;
+  static List<String> sshCommand(URI engine, Path socket) {
+    String remoteSocket = engine.getPath().length() > 1 ? engine.getPath() : DEFAULT_SOCKET;
     return List.of(
         "ssh",
         "-T",
@@ -88,7 +89,7 @@ public record SshTunnel(Process ssh, URI socket, String host) {
         "-oConnectTimeout=10",
         "-oServerAliveInterval=10",
         "-oExitOnForwardFailure=yes",
-        "-L" + socket + ":" + there,
+        "-L" + socket + ":" + remoteSocket,
         SCHEME + "://" + engine.getRawAuthority(),
         "echo " + READY + "; cat >/dev/null");
   }

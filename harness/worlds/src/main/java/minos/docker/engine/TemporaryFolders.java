@@ -15,15 +15,15 @@ import minos.local.OwnerProcess;
  * found.
  */
 public final class TemporaryFolders {
-  private static final String NUMBER = "+";
+  private static final String SUFFIX_SEPARATOR = "+";
   private static final Pattern NAME = Pattern.compile("minos-[a-z]+-(\\d+@\\d+@.+)\\+\\d+");
 
   private TemporaryFolders() {}
 
   /** Creates a folder of this process. */
-  public static Path folder(String prefix) throws ClusterFailed {
+  public static Path create(String prefix) throws ClusterFailed {
     try {
-      return Files.createTempDirectory(prefix + OwnerProcess.self().label() + NUMBER);
+      return Files.createTempDirectory(prefix + OwnerProcess.self().label() + SUFFIX_SEPARATOR);
     } catch (IOException e) {
       throw new ClusterFailed("cannot create a temporary folder: " + e.getMessage(), e);
     }

@@ -13,8 +13,8 @@ import org.apache.commons.compress.archivers.tar.TarConstants;
 /**
  * Packs the files from which Minos builds an image into an archive that the engine can read.
  *
- * <p>Not compressed: the engine's own client would spend seconds on a Java runtime, to send it over
- * a local socket.
+ * <p>The archive is not compressed: the Docker client would spend seconds compressing a Java
+ * runtime, only to send it over a local socket.
  */
 public final class BuildContextArchive {
   private static final int EXECUTABLE = 0755;

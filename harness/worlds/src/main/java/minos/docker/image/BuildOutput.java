@@ -10,23 +10,23 @@ public final class BuildOutput {
 
   private static final int LINES_MAX = 2;
 
-  private final StringBuilder printed = new StringBuilder();
-  private final StringBuilder complaints = new StringBuilder();
+  private final StringBuilder stdout = new StringBuilder();
+  private final StringBuilder stderr = new StringBuilder();
 
   /** Adds output: a line, a part of one, or several. */
   public void add(String piece) {
     if (piece.startsWith("Step ")) {
-      printed.setLength(0);
-      complaints.setLength(0);
+      stdout.setLength(0);
+      stderr.setLength(0);
     }
-    (piece.startsWith(RED) ? complaints : printed).append(plain(piece));
+    (piece.startsWith(RED) ? stderr : stdout).append(stripColours(piece));
   }
 
   /** The last error lines of the last step, or its last line, joined; empty if it had no output. */
   public String lastOutput() {
-    List<String> lines = lines(complaints).toList();
+    List<String> lines = lines(stderr).toList();
     if (lines.isEmpty()) {
-      return lines(printed).reduce("", (before, last) -> last);
+      return lines(stdout).reduce("", (before, last) -> last);
     }
     return String.join("; ", lines.subList(Math.max(0, lines.size() - LINES_MAX), lines.size()));
   }
@@ -40,7 +40,7 @@ public final class BuildOutput {
   }
 
   /** Removes the codes for colours. */
-  public static String plain(String text) {
+  public static String stripColours(String text) {
     return text.replaceAll("\u001b\\[[\\d;]*m", "");
   }
 }

@@ -15,12 +15,12 @@ import java.util.stream.Stream;
 import minos.cluster.ClusterFailed;
 
 /**
- * Builds each image once in this process, as long as its files stay the same. The engine would keep
- * every step, too, but only after it has received the whole folder, which takes minutes for a large
- * one in each case of a suite.
+ * Builds each image only once in this process, as long as its files stay the same. The engine
+ * caches build steps, too, but must first receive the whole folder. For a large folder that takes
+ * minutes, in every case of a suite.
  */
 public final class BuiltImages {
-  private static final Map<String, AtomicReference<Built>> BY_NAME = new ConcurrentHashMap<>();
+  private static final Map<String, AtomicReference<BuildState>> BY_NAME = new ConcurrentHashMap<>();
 
   private BuiltImages() {}
 
@@ -29,19 +29,23 @@ public final class BuiltImages {
     String build() throws ClusterFailed;
   }
 
-  private record Built(Optional<String> id, List<String> files) {}
+  private record BuildState(Optional<String> id, List<String> files) {}
 
   /**
-   * @param present finds the id that the engine has under this name
+   * Builds an image, unless this process has built it from the same files.
+   *
+   * @param currentId looks up the id that the engine currently has under this name
    */
   public static void ensure(
-      String name, Path context, Supplier<Optional<String>> present, Builder builder)
+      String name, Path context, Supplier<Optional<String>> currentId, Builder builder)
       throws ClusterFailed {
-    AtomicReference<Built> last = BY_NAME.computeIfAbsent(name, any -> new AtomicReference<>());
-    synchronized (last) {
+    AtomicReference<BuildState> lastBuild =
+        BY_NAME.computeIfAbsent(name, any -> new AtomicReference<>());
+    synchronized (lastBuild) {
       Optional<List<String>> files = files(context);
-      if (files.isEmpty() || !new Built(present.get(), files.get()).equals(last.get())) {
-        last.set(new Built(Optional.of(builder.build()), files.orElse(List.of())));
+      if (files.isEmpty()
+          || !new BuildState(currentId.get(), files.get()).equals(lastBuild.get())) {
+        lastBuild.set(new BuildState(Optional.of(builder.build()), files.orElse(List.of())));
       }
     }
   }

@@ -37,14 +37,15 @@ public record ImageDefaults(List<String> entrypoint, List<String> arguments, Lis
   }
 
   /**
-   * A copy with further arguments; if the image has an entry point, they replace its default
-   * arguments, as in {@code docker run}. An image that starts no server has no use for them.
+   * A copy with extra arguments; if the image has an entry point, they replace its default
+   * arguments, as in {@code docker run}. They are ignored if the image starts no server.
    */
-  public ImageDefaults withArguments(List<String> further) {
-    if (further.isEmpty() || !startsServer()) {
+  public ImageDefaults withArguments(List<String> extraArguments) {
+    if (extraArguments.isEmpty() || !startsServer()) {
       return this;
     }
-    return new ImageDefaults(entrypoint.isEmpty() ? arguments : entrypoint, further, volumes);
+    return new ImageDefaults(
+        entrypoint.isEmpty() ? arguments : entrypoint, extraArguments, volumes);
   }
 
   /** Whether a container of this image starts a server, not just a shell. */

@@ -23,25 +23,25 @@ import org.jspecify.annotations.Nullable;
 /**
  * The program that a container of an image starts, read from the image without running it.
  *
- * @param engine that has the image
- * @param container created from it, never started
- * @param path folders with programs
+ * @param engine the engine that has the image
+ * @param container a container created from the image, and never started
+ * @param path the folders in the image's PATH
  */
 public record ImageProgram(Engine engine, String container, List<String> path) {
-  private static final Map<String, Optional<String>> KNOWN = new ConcurrentHashMap<>();
+  private static final Map<String, Optional<String>> OBSTACLE_CACHE = new ConcurrentHashMap<>();
   private static final int LINKS_MAX = 8;
   private static final int BYTES_MAX = 1 << 29;
 
   /** The beginning of the data that the Go compiler writes into each program. */
-  private static final String GO = "\u00ff Go buildinf:";
+  private static final String GO_BUILD_MARKER = "\u00ff Go buildinf:";
 
-  private static final String ELF = "\u007fELF";
+  private static final String ELF_MAGIC = "\u007fELF";
 
   /**
    * Why libfaketime cannot change the clocks of a server, in one line; empty if it probably can, or
    * if the engine does not have the image yet.
    *
-   * @param command of the server if its image has none
+   * @param command the server's command, used if its image has none
    */
   public static Optional<String> clockObstacle(String image, List<String> command) {
     try (Engine engine = Engine.connect()) {
@@ -52,32 +52,34 @@ public record ImageProgram(Engine engine, String container, List<String> path) {
       ImageDefaults defaults = ImageDefaults.of(engine, image);
       List<String> words = defaults.startsServer() ? defaults.command() : command;
       List<String> first = words.stream().limit(2).toList();
-      return KNOWN.computeIfAbsent(
+      return OBSTACLE_CACHE.computeIfAbsent(
           id.get() + " " + first,
           unused ->
-              server(first, name -> read(engine, image, name)).flatMap(ImageProgram::obstacle));
+              serverExecutable(first, name -> read(engine, image, name))
+                  .flatMap(ImageProgram::obstacle));
     } catch (ClusterFailed | DockerException e) {
       return Optional.empty(); // the start of the cluster reports it
     }
   }
 
   /**
-   * The file of the server; a script may end by starting its argument, as in {@code
-   * docker-entrypoint.sh mongod}.
+   * Returns the content of the server's executable. A script may end by starting its argument, as
+   * in {@code docker-entrypoint.sh mongod}.
    */
-  static Optional<String> server(List<String> command, Function<String, Optional<String>> files) {
-    Optional<String> first = command.stream().findFirst().flatMap(files);
+  static Optional<String> serverExecutable(
+      List<String> command, Function<String, Optional<String>> fileReader) {
+    Optional<String> first = command.stream().findFirst().flatMap(fileReader);
     return first
-        .filter(file -> file.startsWith(ELF) || command.size() == 1)
-        .or(() -> first.flatMap(script -> files.apply(command.get(1))));
+        .filter(file -> file.startsWith(ELF_MAGIC) || command.size() == 1)
+        .or(() -> first.flatMap(script -> fileReader.apply(command.get(1))));
   }
 
   /** Finds out from the program file whether libfaketime can change its clock. */
   static Optional<String> obstacle(String program) {
-    if (!program.startsWith(ELF)) {
+    if (!program.startsWith(ELF_MAGIC)) {
       return Optional.empty(); // a script
     }
-    if (program.contains(GO)) {
+    if (program.contains(GO_BUILD_MARKER)) {
       return Optional.of(
           "its server is written in Go, which reads the clock of the kernel directly");
     }
@@ -86,7 +88,7 @@ public record ImageProgram(Engine engine, String container, List<String> path) {
           "its server uses the C library musl, with which libfaketime does not work");
     }
     if (program.contains("tcmalloc_internal") || program.contains("tcmalloc/internal/")) {
-      // Its first allocation calls poll, in which libfaketime allocates.
+      // TCMalloc's first allocation calls poll, in which libfaketime allocates.
       return Optional.of("its server has TCMalloc, which libfaketime deadlocks");
     }
     return program.contains("/ld-linux")
@@ -107,9 +109,9 @@ public record ImageProgram(Engine engine, String container, List<String> path) {
       ContainerConfig config = engine.client().inspectImageCmd(image).exec().getConfig();
       ImageProgram program = new ImageProgram(engine, container, path(config));
       return name.startsWith("/")
-          ? program.file(name)
+          ? program.readFile(name)
           : program.path().stream()
-              .flatMap(folder -> program.file(folder + "/" + name).stream())
+              .flatMap(folder -> program.readFile(folder + "/" + name).stream())
               .findFirst();
     } finally {
       engine.client().removeContainerCmd(container).withRemoveVolumes(true).exec();
@@ -125,10 +127,11 @@ public record ImageProgram(Engine engine, String container, List<String> path) {
   }
 
   /** The bytes of a file as characters; follows links. */
-  private Optional<String> file(String name) {
-    String at = name;
+  private Optional<String> readFile(String name) {
+    String currentPath = name;
     for (int link = 0; link < LINKS_MAX; link++) {
-      try (InputStream stream = engine.client().copyArchiveFromContainerCmd(container, at).exec();
+      try (InputStream stream =
+              engine.client().copyArchiveFromContainerCmd(container, currentPath).exec();
           TarArchiveInputStream tar = new TarArchiveInputStream(stream)) {
         TarArchiveEntry entry = tar.getNextEntry();
         if (entry == null || entry.isDirectory()) {
@@ -137,7 +140,8 @@ public record ImageProgram(Engine engine, String container, List<String> path) {
         if (!entry.isSymbolicLink()) {
           return Optional.of(new String(tar.readNBytes(BYTES_MAX), StandardCharsets.ISO_8859_1));
         }
-        at = Path.of(at).resolveSibling(entry.getLinkName()).normalize().toString();
+        currentPath =
+            Path.of(currentPath).resolveSibling(entry.getLinkName()).normalize().toString();
       } catch (DockerException | IOException e) {
         return Optional.empty();
       }

@@ -20,8 +20,8 @@ import minos.docker.Images;
  * an engine may take minutes.
  */
 public final class ImagePuller {
-  private static final Duration PATIENCE = Duration.ofSeconds(5);
-  private static final Duration PULL_LIMIT = Duration.ofMinutes(15);
+  private static final Duration REGISTRY_TIMEOUT = Duration.ofSeconds(5);
+  private static final Duration PULL_TIMEOUT = Duration.ofMinutes(15);
   private static final double MEGABYTE = 1e6;
 
   private ImagePuller() {}
@@ -31,7 +31,7 @@ public final class ImagePuller {
    * stops when the registry responds.
    */
   public static Optional<String> obstacle(Engine engine, String image) {
-    return pull(engine, image, new Pulling("", StartProgress.NONE), Duration.ZERO);
+    return pull(engine, image, new PullCallback("", StartProgress.NONE), Duration.ZERO);
   }
 
   /**
@@ -46,12 +46,13 @@ public final class ImagePuller {
     }
     String step = "pulling " + image;
     progress.at(step, "");
-    Optional<String> obstacle = pull(engine, image, new Pulling(step, progress), PULL_LIMIT);
+    Optional<String> obstacle = pull(engine, image, new PullCallback(step, progress), PULL_TIMEOUT);
     if (Images.id(engine, image).isEmpty()) {
       throw new ClusterFailed(
           "cannot pull image %s: %s"
               .formatted(
-                  image, obstacle.orElse("not finished after " + PULL_LIMIT.toMinutes() + " min")));
+                  image,
+                  obstacle.orElse("not finished after " + PULL_TIMEOUT.toMinutes() + " min")));
     }
   }
 
@@ -60,14 +61,14 @@ public final class ImagePuller {
    * if any.
    */
   private static Optional<String> pull(
-      Engine engine, String image, Pulling pulling, Duration limit) {
-    try (pulling) {
-      engine.client().pullImageCmd(image).exec(pulling);
-      if (!pulling.answered.await(PATIENCE.toMillis(), TimeUnit.MILLISECONDS)) {
-        return Optional.of("no registry responds within " + PATIENCE.toSeconds() + " s");
+      Engine engine, String image, PullCallback callback, Duration limit) {
+    try (callback) {
+      engine.client().pullImageCmd(image).exec(callback);
+      if (!callback.firstResponse.await(REGISTRY_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)) {
+        return Optional.of("no registry responds within " + REGISTRY_TIMEOUT.toSeconds() + " s");
       }
-      // Throws the error of the engine, also if it came before the wait.
-      boolean ignored = pulling.awaitCompletion(limit.toMillis(), TimeUnit.MILLISECONDS);
+      // Throws the engine's error, even if it arrived before the wait.
+      boolean ignored = callback.awaitCompletion(limit.toMillis(), TimeUnit.MILLISECONDS);
       return Optional.empty();
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
@@ -78,28 +79,28 @@ public final class ImagePuller {
   }
 
   /** A pull with its progress; all layers of an image are pulled concurrently. */
-  private static final class Pulling extends ResultCallback.Adapter<PullResponseItem> {
-    private final CountDownLatch answered = new CountDownLatch(1);
+  private static final class PullCallback extends ResultCallback.Adapter<PullResponseItem> {
+    private final CountDownLatch firstResponse = new CountDownLatch(1);
     private final Map<String, ProgressDetail> layers = new ConcurrentHashMap<>();
     private final String step;
     private final StartProgress progress;
 
-    Pulling(String step, StartProgress progress) {
+    PullCallback(String step, StartProgress progress) {
       this.step = step;
       this.progress = progress;
     }
 
     @Override
     public void onNext(PullResponseItem item) {
-      answered.countDown();
+      firstResponse.countDown();
       ProgressDetail detail = item.getProgressDetail();
       if ("Downloading".equals(item.getStatus()) && detail != null && detail.getTotal() != null) {
         layers.put(String.valueOf(item.getId()), detail);
-        progress.at(step, share());
+        progress.at(step, formatProgress());
       }
     }
 
-    private String share() {
+    private String formatProgress() {
       long done = 0;
       long total = 0;
       for (ProgressDetail layer : layers.values()) {
@@ -112,13 +113,13 @@ public final class ImagePuller {
     @Override
     public void onError(Throwable failure) {
       super.onError(failure);
-      answered.countDown();
+      firstResponse.countDown();
     }
 
     @Override
     public void onComplete() {
       super.onComplete();
-      answered.countDown();
+      firstResponse.countDown();
     }
   }
 }

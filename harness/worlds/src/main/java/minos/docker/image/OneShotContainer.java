@@ -12,7 +12,7 @@ import minos.docker.engine.DockerLabels;
 
 /** Runs one script in a temporary container without a network. */
 public final class OneShotContainer {
-  private static final int SECONDS_MAX = 20;
+  private static final int TIMEOUT_SECONDS = 20;
 
   private OneShotContainer() {}
 
@@ -41,8 +41,8 @@ public final class OneShotContainer {
       client
           .waitContainerCmd(id)
           .exec(new WaitContainerResultCallback())
-          .awaitStatusCode(SECONDS_MAX, TimeUnit.SECONDS);
-      return ContainerLogs.text(engine, id);
+          .awaitStatusCode(TIMEOUT_SECONDS, TimeUnit.SECONDS);
+      return ContainerLogs.readAll(engine, id);
     } catch (RuntimeException e) {
       throw new ClusterFailed("cannot run a container of " + image + ": " + Engine.reason(e), e);
     } finally {

@@ -38,7 +38,11 @@ public final class ToolsImage {
           && chmod 1777 %2$s
       COPY %3$s %4$s %2$s/
       """
-          .formatted(Images.BASE, ServerClocks.FOLDER, ServerClocks.LAUNCHER, ServerClocks.CLOCKS);
+          .formatted(
+              Images.BASE,
+              ServerClocks.FOLDER,
+              ServerClocks.LAUNCHER,
+              ServerClocks.PRINT_CLOCKS_SCRIPT);
 
   private ToolsImage() {}
 
@@ -49,7 +53,7 @@ public final class ToolsImage {
    */
   public static void ensure(Engine engine, Consumer<String> log) throws ClusterFailed {
     String launcher = BundledText.of(ServerClocks.class, ServerClocks.LAUNCHER);
-    String clocks = BundledText.of(ServerClocks.class, ServerClocks.CLOCKS);
+    String clocks = BundledText.of(ServerClocks.class, ServerClocks.PRINT_CLOCKS_SCRIPT);
     Images.ensure(
         engine,
         NAME,
@@ -57,13 +61,13 @@ public final class ToolsImage {
         folder -> {
           Files.writeString(folder.resolve("Dockerfile"), DOCKERFILE);
           Files.writeString(folder.resolve(ServerClocks.LAUNCHER), launcher);
-          Files.writeString(folder.resolve(ServerClocks.CLOCKS), clocks);
+          Files.writeString(folder.resolve(ServerClocks.PRINT_CLOCKS_SCRIPT), clocks);
         },
         log);
   }
 
-  /** The command that creates a container which only waits, until Minos runs its tools there. */
-  public static CreateContainerCmd idle(
+  /** The command that creates an idle container, in which Minos later runs its tools. */
+  public static CreateContainerCmd idleContainerCommand(
       Engine engine, Map<String, String> labels, HostConfig host) {
     return engine
         .client()

@@ -1,5 +1,5 @@
 /**
- * Pulls and inspects images, and builds the one with the tools of faults. Read {@link
+ * Pulls and inspects images, and builds the image with the fault injection tools. Read {@link
  * minos.docker.image.ToolsImage} first.
  */
 @NullMarked

@@ -22,22 +22,25 @@ public final class BridgeNetworks {
   private BridgeNetworks() {}
 
   /** Creates a Docker network with a given subnet. */
-  public interface Making {
-    void in(Subnet subnet) throws ClusterFailed;
+  public interface NetworkCreator {
+    void createIn(Subnet subnet) throws ClusterFailed;
   }
 
   /**
    * Creates a network with the first subnet that the engine accepts.
    *
-   * @param fixed addresses that it must have
+   * @param fixedAddresses the addresses that the subnet must contain
    */
-  public static Subnet make(Engine engine, Collection<String> fixed, Making making)
+  public static Subnet createInFreeSubnet(
+      Engine engine, Collection<String> fixedAddresses, NetworkCreator creator)
       throws ClusterFailed {
     String refusal = "all subnets of Minos are in use; remove unused Docker networks";
     for (Subnet subnet :
-        fixed.isEmpty() ? Subnet.free(taken(engine)) : List.of(around(fixed, taken(engine)))) {
+        fixedAddresses.isEmpty()
+            ? Subnet.free(usedSubnets(engine))
+            : List.of(subnetContaining(fixedAddresses, usedSubnets(engine)))) {
       try {
-        making.in(subnet);
+        creator.createIn(subnet);
         return subnet;
       } catch (DockerException e) {
         refusal = Engine.reason(e);
@@ -50,15 +53,17 @@ public final class BridgeNetworks {
     throw new ClusterFailed("Docker cannot create a network: " + refusal);
   }
 
-  private static Subnet around(Collection<String> fixed, List<Subnet> taken) throws ClusterFailed {
-    Set<String> gateways = fixed.stream().map(Subnet::gatewayOf).collect(Collectors.toSet());
-    if (gateways.size() > 1 || !Collections.disjoint(gateways, fixed)) {
+  private static Subnet subnetContaining(
+      Collection<String> fixedAddresses, List<Subnet> usedSubnets) throws ClusterFailed {
+    Set<String> gateways =
+        fixedAddresses.stream().map(Subnet::gatewayOf).collect(Collectors.toSet());
+    if (gateways.size() > 1 || !Collections.disjoint(gateways, fixedAddresses)) {
       throw new ClusterFailed(
           "fixed addresses must differ only in their last number, which must not be 1: "
-              + String.join(", ", fixed));
+              + String.join(", ", fixedAddresses));
     }
-    Subnet subnet = Subnet.of(fixed.iterator().next());
-    if (taken.stream().anyMatch(subnet::overlaps)) {
+    Subnet subnet = Subnet.of(fixedAddresses.iterator().next());
+    if (usedSubnets.stream().anyMatch(subnet::overlaps)) {
       throw new ClusterFailed(
           "the fixed addresses are in %s, which another network of this machine uses; remove that, as with 'docker compose down'"
               .formatted(subnet));
@@ -88,20 +93,20 @@ public final class BridgeNetworks {
     return engine.client().inspectContainerCmd(container).exec().getNetworkSettings();
   }
 
-  private static List<Subnet> taken(Engine engine) throws ClusterFailed {
+  private static List<Subnet> usedSubnets(Engine engine) throws ClusterFailed {
     try {
-      Stream<String> ofEngine =
+      Stream<String> engineSubnets =
           engine.client().listNetworksCmd().exec().stream()
               .map(Network::getIpam)
               .filter(ipam -> ipam != null && ipam.getConfig() != null)
               .flatMap(ipam -> ipam.getConfig().stream())
               .map(config -> String.valueOf(config.getSubnet()));
-      Stream<String> ofMachine =
+      Stream<String> localSubnets =
           NetworkInterface.networkInterfaces()
-              .flatMap(face -> face.getInterfaceAddresses().stream())
+              .flatMap(networkInterface -> networkInterface.getInterfaceAddresses().stream())
               .map(address ->
                   address.getAddress().getHostAddress() + "/" + address.getNetworkPrefixLength());
-      return Stream.concat(ofEngine, ofMachine)
+      return Stream.concat(engineSubnets, localSubnets)
           .map(Subnet::parse)
           .flatMap(Optional::stream)
           .toList();

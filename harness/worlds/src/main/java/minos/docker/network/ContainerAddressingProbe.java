@@ -62,18 +62,18 @@ public final class ContainerAddressingProbe {
     this.engine = engine;
   }
 
-  public ContainerReachability ask() throws ClusterFailed {
+  public ContainerReachability probe() throws ClusterFailed {
     try {
       Subnet subnet =
-          BridgeNetworks.make(
+          BridgeNetworks.createInFreeSubnet(
               engine,
               List.of(),
               free -> BridgeNetworks.create(engine, name, free, DockerLabels.of("probe")));
-      return isBridgeHere(subnet.gateway()) ? ContainerReachability.DIRECT : askContainer();
+      return isBridgeLocal(subnet.gateway()) ? ContainerReachability.DIRECT : probeWithContainer();
     } catch (DockerException e) {
       throw new ClusterFailed("cannot find out how to reach containers: " + Engine.reason(e), e);
     } finally {
-      new DockerObjectRemover(engine).network(name);
+      new DockerObjectRemover(engine).removeNetwork(name);
     }
   }
 
@@ -81,7 +81,7 @@ public final class ContainerAddressingProbe {
    * Whether the gateway belongs to the bridge of this very network. Networks of other engines on
    * this machine may have the same addresses.
    */
-  private boolean isBridgeHere(String gateway) {
+  private boolean isBridgeLocal(String gateway) {
     String id = engine.client().inspectNetworkCmd().withNetworkId(name).exec().getId();
     try {
       NetworkInterface found = NetworkInterface.getByInetAddress(Subnet.inetAddress(gateway));
@@ -91,7 +91,7 @@ public final class ContainerAddressingProbe {
     }
   }
 
-  private ContainerReachability askContainer() throws ClusterFailed {
+  private ContainerReachability probeWithContainer() throws ClusterFailed {
     List<String> hosts = hosts();
     Optional<String> image =
         Images.id(engine, Images.BASE).or(() -> Images.built(engine).stream().findFirst());
@@ -99,28 +99,28 @@ public final class ContainerAddressingProbe {
       return new ContainerReachability(
           hosts.getFirst()); // without an image to try, assume the usual case
     }
-    String container = create(image.get(), server(name));
+    String container = create(image.get(), serverScript(name));
     try {
       engine.client().startContainerCmd(container).exec();
       if (!Polling.until(
-          START_LIMIT, () -> ContainerLogs.text(engine, container).contains(READY))) {
+          START_LIMIT, () -> ContainerLogs.readAll(engine, container).contains(READY))) {
         throw new ClusterFailed(
-            "cannot start a test container: " + ContainerLogs.text(engine, container));
+            "cannot start a test container: " + ContainerLogs.readAll(engine, container));
       }
-      return tried(hosts, container);
+      return firstWorkingRoute(hosts, container);
     } finally {
-      new DockerObjectRemover(engine).container(container);
+      new DockerObjectRemover(engine).removeContainer(container);
     }
   }
 
-  private static String server(String word) {
+  private static String serverScript(String reply) {
     return """
     use Socket; $| = 1;
     socket(my $s, PF_INET, SOCK_STREAM, 0);
     bind($s, sockaddr_in(%d, INADDR_ANY)) or die "bind: $!"; listen($s, 9); print "%s\\n";
     while (accept(my $c, $s)) { syswrite($c, "%s\\n"); close($c); }
     """
-        .formatted(PORT, READY, word);
+        .formatted(PORT, READY, reply);
   }
 
   private String create(String image, String program) {
@@ -138,16 +138,17 @@ public final class ContainerAddressingProbe {
         .getId();
   }
 
-  /** A possible way to the container, with its address. */
-  private record Way(ContainerReachability reach, InetSocketAddress address) {}
+  /** A possible route to the container, with its address. */
+  private record Route(ContainerReachability reachability, InetSocketAddress address) {}
 
-  private ContainerReachability tried(List<String> hosts, String container) throws ClusterFailed {
-    List<Way> ways = new ArrayList<>();
+  private ContainerReachability firstWorkingRoute(List<String> hosts, String container)
+      throws ClusterFailed {
+    List<Route> routes = new ArrayList<>();
     NetworkSettings settings = BridgeNetworks.settingsOf(engine, container);
     ContainerNetwork network = settings.getNetworks().get(name);
     if (network != null && network.getIpAddress() != null) {
-      ways.add(
-          new Way(
+      routes.add(
+          new Route(
               ContainerReachability.DIRECT,
               new InetSocketAddress(Subnet.inetAddress(network.getIpAddress()), PORT)));
     }
@@ -155,28 +156,29 @@ public final class ContainerAddressingProbe {
     if (published != null && published.length > 0) {
       int port = Integer.parseInt(published[0].getHostPortSpec());
       for (String host : hosts) {
-        ways.add(
-            new Way(
+        routes.add(
+            new Route(
                 new ContainerReachability(host),
                 new InetSocketAddress(Subnet.inetAddress(host), port)));
       }
     }
     List<Boolean> answered =
-        ParallelTasks.each(ways, RuntimeException.class, way -> says(way.address(), name));
+        ParallelTasks.map(
+            routes, RuntimeException.class, route -> repliesWith(route.address(), name));
     if (answered.contains(true)) {
-      return ways.get(answered.indexOf(true)).reach();
+      return routes.get(answered.indexOf(true)).reachability();
     }
     throw new ClusterFailed(
         "cannot reach containers of the Docker engine at %s: neither at their own addresses nor at published ports of %s"
             .formatted(engine.endpoint(), String.join(", ", hosts)));
   }
 
-  private static boolean says(InetSocketAddress address, String word) {
+  private static boolean repliesWith(InetSocketAddress address, String reply) {
     try (Socket socket = new Socket()) {
       socket.connect(address, (int) ANSWER_LIMIT.toMillis());
       socket.setSoTimeout((int) ANSWER_LIMIT.toMillis());
-      byte[] said = socket.getInputStream().readNBytes(word.length());
-      return new String(said, StandardCharsets.UTF_8).equals(word);
+      byte[] received = socket.getInputStream().readNBytes(reply.length());
+      return new String(received, StandardCharsets.UTF_8).equals(reply);
     } catch (IOException e) {
       return false;
     }
@@ -188,10 +190,11 @@ public final class ContainerAddressingProbe {
    */
   private List<String> hosts() {
     try {
-      Matcher own = OWN_CONTAINER.matcher(Files.readString(Path.of("/proc/self/mountinfo")));
-      if (own.find()) {
+      Matcher ownContainer =
+          OWN_CONTAINER.matcher(Files.readString(Path.of("/proc/self/mountinfo")));
+      if (ownContainer.find()) {
         List<String> gateways =
-            BridgeNetworks.settingsOf(engine, own.group(1)).getNetworks().values().stream()
+            BridgeNetworks.settingsOf(engine, ownContainer.group(1)).getNetworks().values().stream()
                 .map(network -> String.valueOf(network.getGateway()))
                 .filter(gateway -> Subnet.parse(gateway + "/32").isPresent())
                 .toList();
@@ -200,7 +203,7 @@ public final class ContainerAddressingProbe {
         }
       }
     } catch (IOException | NotFoundException e) {
-      // This is not a container, or one of another engine.
+      // Minos runs outside a container, or in a container of another engine.
     }
     return List.of(LOOPBACK);
   }

@@ -16,7 +16,8 @@ import minos.docker.Engine;
 public record ContainerReachability(String host) {
   public static final ContainerReachability DIRECT = new ContainerReachability("");
 
-  private static final Map<String, ContainerReachability> KNOWN = new ConcurrentHashMap<>();
+  private static final Map<String, ContainerReachability> CACHE_BY_ENDPOINT =
+      new ConcurrentHashMap<>();
 
   /**
    * Finds out how containers can be reached, once for each engine.
@@ -25,16 +26,16 @@ public record ContainerReachability(String host) {
    */
   public static ContainerReachability of(Engine engine) throws ClusterFailed {
     String endpoint = engine.endpoint().toString();
-    ContainerReachability known = KNOWN.get(endpoint);
+    ContainerReachability known = CACHE_BY_ENDPOINT.get(endpoint);
     if (known != null) {
       return known;
     }
-    Optional<String> far = engine.farHost();
+    Optional<String> remoteHost = engine.farHost();
     ContainerReachability found =
-        far.isPresent()
-            ? new ContainerReachability(far.get())
-            : new ContainerAddressingProbe(engine).ask();
-    KNOWN.put(endpoint, found);
+        remoteHost.isPresent()
+            ? new ContainerReachability(remoteHost.get())
+            : new ContainerAddressingProbe(engine).probe();
+    CACHE_BY_ENDPOINT.put(endpoint, found);
     return found;
   }
 

@@ -3,29 +3,31 @@ package minos.docker.network;
 import java.util.List;
 
 /**
- * Chooses the published ports of nodes if container addresses cannot be reached. Derived from the
- * node's address, so that a restart keeps them and no two clusters share one.
+ * Chooses the published ports of nodes if container addresses cannot be reached. The ports are
+ * derived from the node's address, so that a restart keeps them and no two clusters share a port.
  */
 public final class PublishedPorts {
-  private static final int FIRST = 10_240;
-  private static final int PER_NETWORK = 200;
-  private static final int FIRST_NODE = 2;
+  private static final int FIRST_PORT = 10_240;
+  private static final int PORTS_PER_NETWORK = 200;
+  private static final int FIRST_NODE_OCTET = 2;
 
   private PublishedPorts() {}
 
   /**
-   * @param address address of the node, in a subnet of {@link minos.docker.network.Subnet#free}
-   * @param perNode the largest number of ports for clients that a node of the cluster has
-   * @param position of a port among those of this node
+   * Returns the published port for one of a node's ports.
+   *
+   * @param address the node's address, in a subnet from {@link minos.docker.network.Subnet#free}
+   * @param perNode the largest number of client ports that any node of the cluster has
+   * @param position the index of the port among this node's ports
    */
   public static int of(String address, int perNode, int position) {
     List<String> octets = List.of(address.split("\\.", -1));
     int network = Integer.parseInt(octets.get(2));
-    int node = Integer.parseInt(octets.get(3)) - FIRST_NODE;
-    int place = node * perNode + position;
-    if (position < 0 || place >= PER_NETWORK) {
+    int node = Integer.parseInt(octets.get(3)) - FIRST_NODE_OCTET;
+    int offset = node * perNode + position;
+    if (position < 0 || offset >= PORTS_PER_NETWORK) {
       throw new IllegalArgumentException("no port to publish for " + address);
     }
-    return FIRST + network * PER_NETWORK + place;
+    return FIRST_PORT + network * PORTS_PER_NETWORK + offset;
   }
 }

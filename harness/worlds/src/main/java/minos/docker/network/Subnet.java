@@ -14,7 +14,7 @@ import java.util.stream.Stream;
  * @param prefix number of leading bits that are the network's
  */
 public record Subnet(long bits, int prefix) {
-  private static final int FIRST_NODE = 2;
+  private static final int FIRST_NODE_OCTET = 2;
   private static final int CANDIDATES = 256;
   private static final int PREFIX = 24;
 
@@ -24,11 +24,14 @@ public record Subnet(long bits, int prefix) {
       return Optional.empty();
     }
     int prefix = Math.min(32, Integer.parseInt(text.substring(text.indexOf('/') + 1)));
-    return Optional.of(new Subnet(number(text) & mask(prefix), prefix));
+    return Optional.of(new Subnet(toNumber(text) & mask(prefix), prefix));
   }
 
-  /** Converts {@code 172.18.0.2} or {@code 172.18.0.2/16}. */
-  public static long number(String address) {
+  /**
+   * Converts an address such as {@code 172.18.0.2} or {@code 172.18.0.2/16} to an unsigned 32-bit
+   * number.
+   */
+  public static long toNumber(String address) {
     return Stream.of(address.split("[./]", -1))
         .limit(4)
         .mapToLong(Long::parseLong)
@@ -41,7 +44,7 @@ public record Subnet(long bits, int prefix) {
    */
   static List<Subnet> free(List<Subnet> taken) {
     return LongStream.range(0, CANDIDATES)
-        .mapToObj(third -> new Subnet(10L << 24 | 213L << 16 | third << 8, PREFIX))
+        .mapToObj(thirdOctet -> new Subnet(10L << 24 | 213L << 16 | thirdOctet << 8, PREFIX))
         .filter(candidate -> taken.stream().noneMatch(candidate::overlaps))
         .toList();
   }
@@ -56,7 +59,7 @@ public record Subnet(long bits, int prefix) {
     if (count > 250) {
       throw new IllegalArgumentException(count + " nodes are too many for subnet " + this);
     }
-    return Stream.iterate(FIRST_NODE, i -> i + 1).limit(count).map(this::address).toList();
+    return Stream.iterate(FIRST_NODE_OCTET, i -> i + 1).limit(count).map(this::address).toList();
   }
 
   String gateway() {

@@ -21,9 +21,9 @@ import minos.docker.network.BridgeNetworks;
 import minos.docker.network.Subnet;
 
 /**
- * Lets containers keep their addresses when they restart, in a network that has no fixed ones. The
- * engine gives a starting container the lowest free address, so two that restart in another order
- * would swap theirs, which neither their peers nor the rules of a partition expect.
+ * Lets containers keep their addresses across restarts, in a network without fixed addresses. The
+ * engine gives a starting container the lowest free address, so two containers that restart in a
+ * different order would swap addresses, which neither their peers nor the partition rules expect.
  */
 public final class AddressKeeper {
   private static final int PLACEHOLDERS_MAX = 16;
@@ -41,16 +41,17 @@ public final class AddressKeeper {
   /**
    * Remembers the addresses of running containers in a network that they share.
    *
-   * @param labels for the containers that it creates
+   * @param labels the labels for the placeholder containers
    */
   public AddressKeeper(Engine engine, List<String> containers, Map<String, String> labels)
       throws ClusterFailed {
     this.engine = engine;
     this.labels = labels;
-    List<String> shared = new ArrayList<>(new TreeSet<>(networks(containers.getFirst()).keySet()));
-    containers.forEach(id -> shared.removeIf(name -> addressIn(name, id).isEmpty()));
+    List<String> sharedNetworks =
+        new ArrayList<>(new TreeSet<>(networks(containers.getFirst()).keySet()));
+    containers.forEach(id -> sharedNetworks.removeIf(name -> addressIn(name, id).isEmpty()));
     this.network =
-        shared.stream()
+        sharedNetworks.stream()
             .min(Comparator.comparing("bridge"::equals))
             .orElseThrow(() ->
                 new ClusterFailed(
@@ -60,34 +61,39 @@ public final class AddressKeeper {
   }
 
   /** The address that a container had at first. */
-  public String of(String container) {
+  public String originalAddress(String container) {
     return Objects.requireNonNull(addresses.get(container));
   }
 
-  /** Starts a container while placeholders occupy all free addresses below its own. */
+  /**
+   * Starts a container while placeholder containers occupy all free addresses below its original
+   * address.
+   */
   synchronized void restart(String node, String container, Start start) throws FaultNotInjected {
     List<String> placeholders = new ArrayList<>();
     try {
-      for (long free = isFixed(container) ? 0 : freeBelow(of(container)); free > 0; free--) {
+      for (long free = isFixed(container) ? 0 : countFreeBelow(originalAddress(container));
+          free > 0;
+          free--) {
         HostConfig host = HostConfig.newHostConfig().withNetworkMode(network);
-        placeholders.add(ToolsImage.idle(engine, labels, host).exec().getId());
+        placeholders.add(ToolsImage.idleContainerCommand(engine, labels, host).exec().getId());
         engine.client().startContainerCmd(placeholders.getLast()).exec();
       }
       start.run();
-      String now = addressIn(network, container);
-      if (!now.isEmpty() && !now.equals(of(container))) {
+      String newAddress = addressIn(network, container);
+      if (!newAddress.isEmpty() && !newAddress.equals(originalAddress(container))) {
         throw new FaultNotInjected(
             "%s restarted at %s instead of %s; give its network to no other test, or leave out kills"
-                .formatted(node, now, of(container)));
+                .formatted(node, newAddress, originalAddress(container)));
       }
     } catch (DockerException e) {
       throw new FaultNotInjected(node + " does not start: " + Engine.reason(e), e);
     } finally {
-      placeholders.forEach(new DockerObjectRemover(engine)::container);
+      placeholders.forEach(new DockerObjectRemover(engine)::removeContainer);
     }
   }
 
-  /** Whether its creator has chosen its address, as compose files can. */
+  /** Whether the container's creator has chosen its address, as compose files can. */
   private boolean isFixed(String container) {
     return Optional.ofNullable(networks(container).get(network))
         .map(ContainerNetwork::getIpamConfig)
@@ -96,29 +102,31 @@ public final class AddressKeeper {
         .isPresent();
   }
 
-  private long freeBelow(String address) {
+  private long countFreeBelow(String address) {
     var state = engine.client().inspectNetworkCmd().withNetworkId(network).exec();
     List<Long> used =
         state.getContainers().values().stream()
             .map(it -> String.valueOf(it.getIpv4Address()))
             .filter(it -> it.contains("."))
-            .map(Subnet::number)
+            .map(Subnet::toNumber)
             .toList();
-    // The first two addresses are those of the network and of its gateway.
+    // The first two addresses belong to the network and its gateway.
     long first =
         state.getIpam().getConfig().stream()
             .map(it -> it.getIpRange() == null ? String.valueOf(it.getSubnet()) : it.getIpRange())
             .filter(it -> it.contains("."))
-            .mapToLong(it -> Subnet.number(it) + 2)
+            .mapToLong(it -> Subnet.toNumber(it) + 2)
             .findFirst()
-            .orElse(Subnet.number(address));
-    return LongStream.range(first, Subnet.number(address))
+            .orElse(Subnet.toNumber(address));
+    return LongStream.range(first, Subnet.toNumber(address))
         .filter(it -> !used.contains(it))
         .limit(PLACEHOLDERS_MAX)
         .count();
   }
 
-  /** Empty if the container is down, or not in the network. */
+  /**
+   * The container's address in a network; empty if the container is down, or not in that network.
+   */
   private String addressIn(String name, String container) {
     ContainerNetwork found = networks(container).get(name);
     return found == null ? "" : Objects.requireNonNullElse(found.getIpAddress(), "");

@@ -17,19 +17,24 @@ import minos.time.Polling;
 
 /**
  * A container that somebody else has created. It has neither the tools nor the permission to change
- * its network, so a container with both joins that network after each start.
+ * its network, so a tools container joins its network namespace after each start.
  */
 public final class AdoptedContainer implements ServerProcess {
-  private static final Duration END_LIMIT = Duration.ofSeconds(10);
+  private static final Duration EXIT_TIMEOUT = Duration.ofSeconds(10);
 
   private final ContainerHost host;
   private final AddressKeeper addresses;
 
-  /** Until its tools have started for the first time, it counts as down, like any new node. */
+  /**
+   * Until its tools have started for the first time, the container counts as down, like any new
+   * node.
+   */
   private volatile boolean isAdopted;
 
   /**
-   * @param tools id of the container from {@link #createTools}
+   * Wraps a running container.
+   *
+   * @param tools the id of the container from {@link #createTools}
    */
   public AdoptedContainer(
       Engine engine, String name, String id, String tools, AddressKeeper addresses) {
@@ -39,32 +44,34 @@ public final class AdoptedContainer implements ServerProcess {
             engine,
             new NodeShell(engine),
             name,
-            addresses.of(id),
+            addresses.originalAddress(id),
             new ContainerProcesses(engine, id, name, Optional.empty()),
             new ContainerProcesses(
                 engine, tools, "the network tools of " + name, Optional.empty()));
   }
 
-  /** Creates the container with the tools for another one, and returns its id. */
+  /** Creates the tools container for a container, and returns the new id. */
   public static String createTools(Engine engine, String id, Map<String, String> labels) {
     HostConfig host =
         HostConfig.newHostConfig()
             .withNetworkMode("container:" + id)
             .withCapAdd(Capability.NET_ADMIN);
-    return ToolsImage.idle(engine, labels, host).exec().getId();
+    return ToolsImage.idleContainerCommand(engine, labels, host).exec().getId();
   }
 
   public Host host() {
     return host;
   }
 
-  /** Starts the container, which is running already the first time, and then its tools. */
+  /**
+   * Starts the container and then its tools. On the first call the container is running already.
+   */
   @Override
   public void start() throws FaultNotInjected {
     // A restarted container has a new network namespace, and the tools are still in the old one.
     if (!host.tools().hasEnded()) {
       host.tools().signal(Signal.KILL);
-      Polling.until(END_LIMIT, host.tools()::hasEnded);
+      Polling.until(EXIT_TIMEOUT, host.tools()::hasEnded);
     }
     if (isAdopted) {
       addresses.restart(host.name(), host.server().id(), host.server()::start);
@@ -95,8 +102,8 @@ public final class AdoptedContainer implements ServerProcess {
   }
 
   @Override
-  public String fate() {
-    return host.server().fate();
+  public String exitDescription() {
+    return host.server().exitDescription();
   }
 
   @Override

@@ -23,18 +23,20 @@ public record Cgroup(Engine engine, ContainerNode node) implements Resources {
   /**
    * A value of a cgroup.
    *
-   * @param old its file in cgroups of version 1
-   * @param file the same in version 2, where the value is the first word
+   * @param v1File its file in cgroup v1
+   * @param v2File its file in cgroup v2, where the value is the first word
    */
-  private record Value(String old, String file) {}
+  private record CgroupFile(String v1File, String v2File) {}
 
   private static final String FOLDER = "sys/fs/cgroup/";
-  private static final Value CPU = new Value("cpu/cpu.cfs_quota_us", "cpu.max");
-  private static final Value MEMORY = new Value("memory/memory.limit_in_bytes", "memory.max");
-  private static final Value USED = new Value("memory/memory.usage_in_bytes", "memory.current");
+  private static final CgroupFile CPU = new CgroupFile("cpu/cpu.cfs_quota_us", "cpu.max");
+  private static final CgroupFile MEMORY =
+      new CgroupFile("memory/memory.limit_in_bytes", "memory.max");
+  private static final CgroupFile MEMORY_USAGE =
+      new CgroupFile("memory/memory.usage_in_bytes", "memory.current");
 
   /** Cgroups of version 1 report more than this if there is no limit. */
-  private static final long HUGE = 1L << 60;
+  private static final long UNLIMITED_THRESHOLD = 1L << 60;
 
   /**
    * The largest limit in whole pages, which means no limit; the engine rejects -1 for memory, and
@@ -43,8 +45,9 @@ public record Cgroup(Engine engine, ContainerNode node) implements Resources {
   private static final long ALL_MEMORY = Long.MAX_VALUE - 4095;
 
   /**
-   * Why an engine cannot change the limits of running containers; empty if it can. Tried on a
-   * container that does not exist: only an engine that supports the request reports that.
+   * Why an engine cannot change the limits of running containers; empty if it can. Tries to update
+   * a container that does not exist: only an engine that supports the request answers "no such
+   * container".
    */
   public static Optional<String> obstacle(Engine engine) {
     try {
@@ -66,12 +69,12 @@ public record Cgroup(Engine engine, ContainerNode node) implements Resources {
     long quota = share >= 1 ? NO_LIMIT : (long) (share * PERIOD_MICROS);
     update("cpu", update -> update.withCpuPeriod(PERIOD_MICROS).withCpuQuota(quota));
     if (quota == NO_LIMIT && isDown()) {
-      return freedWhileDown();
+      return evidenceWhileDown();
     }
-    String seen = asked(CPU);
-    if (limit(seen) != quota) {
+    String actual = readValue(CPU);
+    if (parseLimit(actual) != quota) {
       throw new FaultNotInjected(
-          node.name() + ": its cgroup has cpu quota " + seen + ", not " + quota);
+          node.name() + ": its cgroup has cpu quota " + actual + ", not " + quota);
     }
     return Evidence.of(
         node.name()
@@ -86,17 +89,17 @@ public record Cgroup(Engine engine, ContainerNode node) implements Resources {
 
   @Override
   public Evidence limitMemory(long bytes) throws FaultNotInjected {
-    long limit = bytes < 0 ? NO_LIMIT : limit(asked(USED)) + bytes;
+    long limit = bytes < 0 ? NO_LIMIT : parseLimit(readValue(MEMORY_USAGE)) + bytes;
     long allowed = limit == NO_LIMIT ? ALL_MEMORY : limit;
     update("memory", update -> update.withMemory(allowed).withMemorySwap(allowed));
     if (limit == NO_LIMIT && isDown()) {
-      return freedWhileDown();
+      return evidenceWhileDown();
     }
-    String seen = asked(MEMORY);
+    String actual = readValue(MEMORY);
     // The kernel counts in pages.
-    if (Math.abs(limit(seen) - limit) > 4096) {
+    if (Math.abs(parseLimit(actual) - limit) > 4096) {
       throw new FaultNotInjected(
-          node.name() + ": its cgroup has memory limit " + seen + ", not " + limit);
+          node.name() + ": its cgroup has memory limit " + actual + ", not " + limit);
     }
     return Evidence.of(
         node.name()
@@ -109,46 +112,46 @@ public record Cgroup(Engine engine, ContainerNode node) implements Resources {
   }
 
   /** Returns evidence without reading the cgroup, which does not exist while the node is down. */
-  private Evidence freedWhileDown() {
+  private Evidence evidenceWhileDown() {
     return Evidence.of(node.name() + " is down, and will start without a limit");
   }
 
-  private static long limit(String text) {
+  private static long parseLimit(String text) {
     if (text.equals("max")) {
       return NO_LIMIT;
     }
     long number = Long.parseLong(text);
-    return number > HUGE ? NO_LIMIT : number;
+    return number > UNLIMITED_THRESHOLD ? NO_LIMIT : number;
   }
 
-  private String asked(Value value) throws FaultNotInjected {
-    String text = node.host().outlivesServer() ? fromHost(value) : byShell(value);
+  private String readValue(CgroupFile value) throws FaultNotInjected {
+    String text = node.host().outlivesServer() ? readFromHost(value) : readByShell(value);
     if (!text.matches("max|-?[0-9]{1,19}")) {
       throw new FaultNotInjected(node.name() + ": cannot read its cgroup: " + text);
     }
     return text;
   }
 
-  private String byShell(Value value) throws FaultNotInjected {
+  private String readByShell(CgroupFile value) throws FaultNotInjected {
     String script =
         "cat /%1$s%2$s 2>/dev/null || cut -d' ' -f1 /%1$s%3$s"
-            .formatted(FOLDER, value.old, value.file);
+            .formatted(FOLDER, value.v1File, value.v2File);
     return node.host().run(script).output().strip();
   }
 
   /** Reads a value through the node's process, which only root on the Docker host can do. */
-  private String fromHost(Value value) throws FaultNotInjected {
+  private String readFromHost(CgroupFile value) throws FaultNotInjected {
     Path root = node.rootFolder();
-    for (String name : List.of(value.old, value.file)) {
+    for (String name : List.of(value.v1File, value.v2File)) {
       try {
         return Files.readString(root.resolve(FOLDER + name)).strip().split(" ", 2)[0];
       } catch (NoSuchFileException e) {
-        // The other version.
+        // Try the file of the other cgroup version.
       } catch (IOException e) {
         return "only root on the Docker host can (" + e + ")";
       }
     }
-    return "no file " + value.file;
+    return "no file " + value.v2File;
   }
 
   private void update(String what, UnaryOperator<UpdateContainerCmd> change)

@@ -20,19 +20,19 @@ final class ContainerCommand {
   private ContainerCommand() {}
 
   /**
-   * Runs a command and waits for its end.
+   * Runs a command and waits for it to exit.
    *
-   * @param container id
-   * @return its exit code, and its output and errors
+   * @param container the container's id
+   * @return the command's exit code, with its output and errors
    */
-  static CommandResult run(Engine engine, String container, Duration limit, String... words) {
+  static CommandResult run(Engine engine, String container, Duration timeout, String... command) {
     ByteArrayOutputStream printed = new ByteArrayOutputStream();
     try {
       String exec =
           engine
               .client()
               .execCreateCmd(container)
-              .withCmd(words)
+              .withCmd(command)
               .withAttachStdout(true)
               .withAttachStderr(true)
               .exec()
@@ -44,7 +44,7 @@ final class ContainerCommand {
                 .client()
                 .execStartCmd(exec)
                 .exec(output)
-                .awaitCompletion(limit.toMillis(), TimeUnit.MILLISECONDS);
+                .awaitCompletion(timeout.toMillis(), TimeUnit.MILLISECONDS);
       }
       Long exit = engine.client().inspectExecCmd(exec).exec().getExitCodeLong();
       return new CommandResult(

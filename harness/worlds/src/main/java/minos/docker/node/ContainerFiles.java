@@ -13,11 +13,13 @@ import org.apache.commons.compress.archivers.tar.TarArchiveOutputStream;
 
 /** Puts files into a container, which need not be running. */
 record ContainerFiles(Engine engine, String container) {
-  private static final int PLAIN = 0644;
-  private static final int EXECUTABLE = 0755;
+  private static final int REGULAR_MODE = 0644;
+  private static final int EXECUTABLE_MODE = 0755;
 
   /**
-   * @param folder in which the path begins
+   * Copies a file into the container.
+   *
+   * @param folder the folder that the file's path is relative to
    */
   void put(ServerFile file, String folder, ContainerUser owner) throws IOException {
     byte[] bytes = file.content().read();
@@ -26,7 +28,7 @@ record ContainerFiles(Engine engine, String container) {
       tar.setLongFileMode(TarArchiveOutputStream.LONGFILE_POSIX);
       TarArchiveEntry entry = new TarArchiveEntry(file.path().toString());
       entry.setSize(bytes.length);
-      entry.setMode(file.isExecutable() ? EXECUTABLE : PLAIN);
+      entry.setMode(file.isExecutable() ? EXECUTABLE_MODE : REGULAR_MODE);
       entry.setUserId(owner.user());
       entry.setGroupId(owner.group());
       tar.putArchiveEntry(entry);

@@ -20,8 +20,8 @@ import minos.local.CommandResult;
 /**
  * A container as the host of its server.
  *
- * @param tools the container with bash and iptables: the server's own, one that holds its network
- *     and runs as long as the cluster, or one that joins its network
+ * @param tools the container with bash and iptables: the server's own container, a sidecar that
+ *     holds its network and runs as long as the cluster, or a container that joins its network
  */
 record ContainerHost(
     Engine engine,
@@ -32,7 +32,9 @@ record ContainerHost(
     ContainerProcesses tools)
     implements Host {
   /**
-   * @param sidecar id of the container that holds its network; empty if it has one of its own
+   * Creates the host for a container that Minos has created.
+   *
+   * @param sidecar the id of the container that holds its network; empty if it has its own network
    */
   static ContainerHost of(
       Engine engine,
@@ -48,7 +50,10 @@ record ContainerHost(
     return new ContainerHost(engine, shell, name, address, server, network.orElse(server));
   }
 
-  /** Only containers of others have several networks; those have tools that join theirs. */
+  /**
+   * Only adopted containers can be in several networks. They are recognized by a tools container
+   * that joins their network.
+   */
   @Override
   public Set<String> allAddresses() {
     if (tools.equals(server) || server.joinsNetwork()) {
@@ -86,7 +91,7 @@ record ContainerHost(
   }
 
   @Override
-  public void put(String folder, String file, String text) throws FaultNotInjected {
+  public void writeFile(String folder, String file, String text) throws FaultNotInjected {
     try {
       ServerFile content =
           new ServerFile(Path.of(file), () -> text.getBytes(StandardCharsets.UTF_8), false);

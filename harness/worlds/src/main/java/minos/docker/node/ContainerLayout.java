@@ -14,19 +14,19 @@ import minos.host.ServerFile;
 /**
  * The containers of a cluster whose commands and files may name one another's addresses.
  *
- * @param spec with the names of the nodes; its containers are not created
- * @param fixedAddresses by node; the others get free ones
- * @param containers creates the container of a node from the addresses of all nodes
+ * @param spec supplies the names of the nodes; its containers are not created directly
+ * @param fixedAddresses the fixed address of each node that has one; other nodes get free addresses
+ * @param containerFactory creates the container of a node from the addresses of all nodes
  */
 public record ContainerLayout(
     ContainerSpec spec,
     Map<String, String> fixedAddresses,
-    BiFunction<NodeSpec, Map<String, String>, Container> containers) {
+    BiFunction<NodeSpec, Map<String, String>, Container> containerFactory) {
 
   /** The specification of a container, and the files that it gets. */
   public record Container(NodeSpec spec, List<ServerFile> files) {}
 
-  /** Containers that are as the specification says, at any addresses. */
+  /** A layout that uses the containers of the specification unchanged, at any addresses. */
   public static ContainerLayout of(ContainerSpec spec) {
     return new ContainerLayout(spec, Map.of(), (node, addresses) -> new Container(node, List.of()));
   }

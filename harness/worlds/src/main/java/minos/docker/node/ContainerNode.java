@@ -32,7 +32,7 @@ public final class ContainerNode extends HostNode {
   private volatile ContainerSpec.NodeSpec spec;
 
   private volatile List<ServerFile> files = List.of();
-  private volatile boolean hasGotFiles;
+  private volatile boolean hasCopiedFiles;
   private Optional<Supervisor> supervisor = Optional.empty();
   private Optional<SystemCalls> calls = Optional.empty();
 
@@ -45,13 +45,13 @@ public final class ContainerNode extends HostNode {
   }
 
   /** Sets the files for its current container. */
-  public void give(List<ServerFile> others) {
-    files = others;
+  public void setFiles(List<ServerFile> newFiles) {
+    files = newFiles;
   }
 
   /**
-   * At first, the files replace those of the image; later only those that a fault has deleted are
-   * written again.
+   * On the first start, the node's files replace those of the image; later starts restore only
+   * files that a fault has deleted.
    */
   @Override
   public synchronized void start() throws FaultNotInjected {
@@ -59,7 +59,7 @@ public final class ContainerNode extends HostNode {
       ContainerFiles container = new ContainerFiles(engine, id());
       for (ServerFile file : files) {
         try {
-          if (!hasGotFiles || !container.exists(file.path())) {
+          if (!hasCopiedFiles || !container.exists(file.path())) {
             container.put(file, "/", ContainerUser.of(engine, id()));
           }
         } catch (IOException | DockerException e) {
@@ -67,7 +67,7 @@ public final class ContainerNode extends HostNode {
               "%s cannot get the file %s: %s".formatted(name(), file.path(), e.getMessage()), e);
         }
       }
-      hasGotFiles = true;
+      hasCopiedFiles = true;
     }
     if (supervisor.isPresent() && state() == State.GONE) {
       listen(supervisor.get());
@@ -92,14 +92,18 @@ public final class ContainerNode extends HostNode {
     }
   }
 
-  /** The sidecar has the same folder of tools, and its way there is short enough for a socket. */
-  private void listen(Supervisor next) throws FaultNotInjected {
+  /**
+   * Makes the supervisor listen in the tools folder. Goes through the sidecar, which mounts the
+   * same folder under a path that is short enough for a Unix socket.
+   */
+  private void listen(Supervisor callSupervisor) throws FaultNotInjected {
     if (tools.hasEnded()) {
       tools.start();
     }
-    Path socket = Path.of("/proc/" + tools.pid() + "/root" + ServerStartConfigurer.SOCKET);
+    Path socket =
+        Path.of("/proc/" + tools.pid() + "/root" + ServerStartConfigurer.SUPERVISOR_SOCKET);
     try {
-      next.listenAt(socket);
+      callSupervisor.listenAt(socket);
       Files.setPosixFilePermissions(socket, PosixFilePermissions.fromString("rw-rw-rw-"));
     } catch (IOException e) {
       throw new FaultNotInjected(name() + ": cannot watch its system calls: " + e.getMessage(), e);
@@ -111,7 +115,7 @@ public final class ContainerNode extends HostNode {
     return calls;
   }
 
-  /** Ends the watch over its system calls, which fail from then on. */
+  /** Stops supervising the server's system calls, which fail from then on. */
   public void unwatchCalls() {
     supervisor.ifPresent(Supervisor::close);
   }
@@ -125,13 +129,13 @@ public final class ContainerNode extends HostNode {
   }
 
   /** Replaces the container of this node, which must be down; {@link #start} starts the new one. */
-  void moveTo(String container, ContainerSpec.NodeSpec other) {
-    processes.moveTo(container);
+  void replaceContainer(String container, ContainerSpec.NodeSpec other) {
+    processes.replaceContainer(container);
     spec = other;
   }
 
   /** Enables disk faults, if the container was created with disks of its own and is running. */
-  public void takeOwnDisks() throws FaultNotInjected {
+  public void enableDiskFaults() throws FaultNotInjected {
     if (spec.diskMegabytes() > 0) {
       useDisks(HostDataFolders.of(engine, this));
     }
@@ -158,7 +162,7 @@ public final class ContainerNode extends HostNode {
   @Override
   public List<Long> localProcesses() throws FaultNotInjected {
     long pid = processes.pid();
-    return ProcessHandle.of(pid).filter(any -> NodeShell.isHere(id(), pid)).stream()
+    return ProcessHandle.of(pid).filter(any -> NodeShell.ownsLocalPid(id(), pid)).stream()
         .flatMap(first -> Stream.concat(Stream.of(first), first.descendants()))
         .map(ProcessHandle::pid)
         .toList();
@@ -169,7 +173,7 @@ public final class ContainerNode extends HostNode {
     return Path.of("/proc", String.valueOf(processes.pid()), "root");
   }
 
-  /** Its first data folder, if this user can read that on this machine. */
+  /** The node's first data folder, if the current user can read it on this machine. */
   public Optional<Path> readableData() {
     try {
       return Optional.of(HostDataFolders.of(engine, this).firstEntry().getValue())

@@ -33,23 +33,26 @@ import minos.time.WallClock;
 final class ContainerProcesses implements ServerProcess {
   private static final Duration KILL_LIMIT = Duration.ofSeconds(10);
 
-  private static final Duration END_LIMIT = Duration.ofSeconds(2);
+  private static final Duration EXIT_TIMEOUT = Duration.ofSeconds(2);
 
   private final Engine engine;
   private final String name;
   private final Optional<ContainerProcesses> network;
 
-  /** Containers that another one has replaced, oldest first. */
-  private final List<String> earlier = new CopyOnWriteArrayList<>();
+  /** The ids of the containers that have been replaced, oldest first. */
+  private final List<String> replacedIds = new CopyOnWriteArrayList<>();
 
   private volatile String id;
   private volatile long lastPid;
-  private volatile Optional<Consumer<String>> follower = Optional.empty();
+  private volatile Optional<Consumer<String>> outputListener = Optional.empty();
 
   /**
-   * @param id of the container
-   * @param name of the node, for messages
-   * @param network the container whose network it joins; empty if it has one of its own
+   * Wraps an existing container.
+   *
+   * @param id the container's id
+   * @param name the node's name, for messages
+   * @param network the container whose network this container joins; empty if it has its own
+   *     network
    */
   ContainerProcesses(Engine engine, String id, String name, Optional<ContainerProcesses> network) {
     this.engine = engine;
@@ -68,11 +71,11 @@ final class ContainerProcesses implements ServerProcess {
 
   /** The ids of all containers so far, the current one last. */
   List<String> allIds() {
-    return Stream.concat(earlier.stream(), Stream.of(id)).toList();
+    return Stream.concat(replacedIds.stream(), Stream.of(id)).toList();
   }
 
-  void moveTo(String container) {
-    earlier.add(id);
+  void replaceContainer(String container) {
+    replacedIds.add(id);
     id = container;
   }
 
@@ -83,7 +86,7 @@ final class ContainerProcesses implements ServerProcess {
     }
     try {
       engine.client().startContainerCmd(id).exec();
-      follower.ifPresent(listener -> ContainerLogs.follow(engine, id, listener));
+      outputListener.ifPresent(listener -> ContainerLogs.follow(engine, id, listener));
     } catch (RuntimeException e) {
       throw new FaultNotInjected(name + " does not start: " + Engine.reason(e), e);
     }
@@ -100,7 +103,7 @@ final class ContainerProcesses implements ServerProcess {
 
   @Override
   public void followOutput(Consumer<String> listener) {
-    follower = Optional.of(listener);
+    outputListener = Optional.of(listener);
     ContainerLogs.follow(engine, id, listener);
   }
 
@@ -120,7 +123,7 @@ final class ContainerProcesses implements ServerProcess {
 
   @Override
   public String recentOutput() {
-    return ContainerLogs.end(engine, id);
+    return ContainerLogs.tail(engine, id);
   }
 
   @Override
@@ -134,18 +137,21 @@ final class ContainerProcesses implements ServerProcess {
     if (pid == 0) {
       return State.GONE;
     }
-    List<Character> letters = NodeShell.isHere(id, pid) ? lettersHere(pid) : lettersThere();
-    if (letters.isEmpty()) {
+    List<Character> stateCodes =
+        NodeShell.ownsLocalPid(id, pid) ? statesFromProc(pid) : statesFromEngine();
+    if (stateCodes.isEmpty()) {
       return State.GONE;
     }
-    return letters.stream().allMatch(letter -> letter == 'T') ? State.PAUSED : State.RUNNING;
+    return stateCodes.stream().allMatch(stateCode -> stateCode == 'T')
+        ? State.PAUSED
+        : State.RUNNING;
   }
 
   /** The id of the first process on the Docker host; 0 if the container is down. */
   long pid() throws FaultNotInjected {
     long known = lastPid;
     // Asking the engine takes 5 ms, or 100 on a busy machine; the process table is faster.
-    if (!NodeShell.isHere(id, known)) {
+    if (!NodeShell.ownsLocalPid(id, known)) {
       known = pidByEngine();
       lastPid = known;
     }
@@ -175,7 +181,7 @@ final class ContainerProcesses implements ServerProcess {
   }
 
   @Override
-  public String fate() {
+  public String exitDescription() {
     return exitCode().map(code -> "exited with code " + code).orElse("ended");
   }
 
@@ -197,41 +203,41 @@ final class ContainerProcesses implements ServerProcess {
    * The states of a process of this machine and its descendants, as letters of proc(5): R running,
    * S sleeping, T stopped; omits processes that have ended.
    */
-  private static List<Character> lettersHere(long pid) {
+  private static List<Character> statesFromProc(long pid) {
     Stream<Long> descendants =
         ProcessHandle.of(pid).stream().flatMap(ProcessHandle::descendants).map(ProcessHandle::pid);
     return Stream.concat(Stream.of(pid), descendants)
-        .map(ContainerProcesses::letter)
+        .map(ContainerProcesses::stateCode)
         .flatMap(Optional::stream)
         .toList();
   }
 
-  private static Optional<Character> letter(long pid) {
+  private static Optional<Character> stateCode(long pid) {
     try (Stream<String> lines = Files.lines(Path.of("/proc/" + pid + "/status"))) {
       return lines
           .filter(line -> line.startsWith("State:"))
           .map(line -> line.substring("State:".length()).strip().charAt(0))
-          .filter(letter -> letter != 'Z' && letter != 'X')
+          .filter(stateCode -> stateCode != 'Z' && stateCode != 'X')
           .findFirst();
     } catch (IOException | UncheckedIOException e) {
       return Optional.empty();
     }
   }
 
-  private List<Character> lettersThere() throws FaultNotInjected {
+  private List<Character> statesFromEngine() throws FaultNotInjected {
     try {
       String[][] rows =
           engine.client().topContainerCmd(id).withPsArgs("-eo pid,stat,args").exec().getProcesses();
       return Stream.of(rows)
-          .filter(row -> !row[2].contains(HostRelay.PROCESS))
+          .filter(row -> !row[2].contains(HostRelay.PROCESS_NAME))
           .map(row -> row[1].charAt(0))
-          .filter(letter -> letter != 'Z')
+          .filter(stateCode -> stateCode != 'Z')
           .toList();
     } catch (ConflictException e) {
       return List.of();
     } catch (RuntimeException e) {
       // While a container ends, the engine may answer with an error of its runtime.
-      if (Polling.until(END_LIMIT, this::hasEnded)) {
+      if (Polling.until(EXIT_TIMEOUT, this::hasEnded)) {
         return List.of();
       }
       throw new FaultNotInjected(
@@ -243,15 +249,15 @@ final class ContainerProcesses implements ServerProcess {
   @Override
   public void signal(Signal signal) throws FaultNotInjected {
     if (signal == Signal.CONT) {
-      signalOthers(signal);
+      signalDescendants(signal);
     }
-    signalFirst(signal);
+    signalMainProcess(signal);
     if (signal == Signal.STOP) {
-      signalOthers(signal);
+      signalDescendants(signal);
     }
   }
 
-  private void signalFirst(Signal signal) throws FaultNotInjected {
+  private void signalMainProcess(Signal signal) throws FaultNotInjected {
     try {
       engine.client().killContainerCmd(id).withSignal(signal.name()).exec();
     } catch (ConflictException e) {
@@ -262,9 +268,9 @@ final class ContainerProcesses implements ServerProcess {
   }
 
   /** Sends a signal to all descendants of the first process; works only on the Docker host. */
-  private void signalOthers(Signal signal) throws FaultNotInjected {
+  private void signalDescendants(Signal signal) throws FaultNotInjected {
     long pid = pid();
-    if (NodeShell.isHere(id, pid)) {
+    if (NodeShell.ownsLocalPid(id, pid)) {
       ProcessHandle.of(pid).stream()
           .flatMap(ProcessHandle::descendants)
           .forEach(process ->

@@ -9,8 +9,8 @@ import minos.docker.Engine;
 import org.apache.commons.compress.archivers.tar.TarArchiveInputStream;
 
 /**
- * The ids with which the server of a container runs. The engine can look them up when it copies a
- * file, but does so on its own machine.
+ * The user and group ids with which the server of a container runs. The engine can look them up
+ * when it copies a file, but looks on the Docker host instead of in the container.
  */
 record ContainerUser(long user, long group) {
   static final ContainerUser ROOT = new ContainerUser(0, 0);

@@ -52,18 +52,18 @@ public final class DockerObjectManager {
   private final NodeShell shell;
   private final ContainerLayout layout;
   private final ContainerSpec spec;
-  private final ContainerReachability reach;
+  private final ContainerReachability reachability;
   private final Map<String, String> labels;
   private final Collection<String> containers = new ConcurrentLinkedQueue<>();
   private final Collection<String> volumes = new ConcurrentLinkedQueue<>();
   private final Collection<String> networks = new ConcurrentLinkedQueue<>();
-  private final DockerObjectRemover removal;
+  private final DockerObjectRemover remover;
 
   /**
    * Threads that create something hold the read lock; the thread that removes everything holds the
    * write lock.
    */
-  private final ReadWriteLock underWay = new ReentrantReadWriteLock();
+  private final ReadWriteLock creationLock = new ReentrantReadWriteLock();
 
   private final AtomicInteger replacements = new AtomicInteger();
   private volatile boolean closed;
@@ -72,13 +72,13 @@ public final class DockerObjectManager {
   private boolean removed;
 
   public DockerObjectManager(
-      Engine engine, ContainerReachability reach, NodeShell shell, ContainerLayout layout) {
+      Engine engine, ContainerReachability reachability, NodeShell shell, ContainerLayout layout) {
     this.engine = engine;
     this.shell = shell;
     this.layout = layout;
     this.spec = layout.spec();
-    this.reach = reach;
-    this.removal = new DockerObjectRemover(engine);
+    this.reachability = reachability;
+    this.remover = new DockerObjectRemover(engine);
     this.labels = new HashMap<>(DockerLabels.of(spec.run()));
     if (spec.keep()) {
       labels.put(DockerLabels.KEPT, "1");
@@ -86,16 +86,17 @@ public final class DockerObjectManager {
   }
 
   /** Creates the network, then all volumes and containers concurrently, without starting them. */
-  public List<ContainerNode> make() throws ClusterFailed {
+  public List<ContainerNode> createTracked() throws ClusterFailed {
     try {
       Map<String, String> addresses = layout.addresses(network());
-      return ParallelTasks.each(
+      return ParallelTasks.map(
           spec.nodes(),
           ClusterFailed.class,
           planned -> {
-            ContainerLayout.Container container = layout.containers().apply(planned, addresses);
-            ContainerNode node = node(container.spec(), addresses);
-            node.give(container.files());
+            ContainerLayout.Container container =
+                layout.containerFactory().apply(planned, addresses);
+            ContainerNode node = createNode(container.spec(), addresses);
+            node.setFiles(container.files());
             return node;
           });
     } catch (DockerException e) {
@@ -105,11 +106,11 @@ public final class DockerObjectManager {
 
   private Subnet network() throws ClusterFailed {
     String name = spec.runName();
-    return BridgeNetworks.make(
+    return BridgeNetworks.createInFreeSubnet(
         engine,
         layout.fixedAddresses().values(),
         subnet ->
-            make(
+            createTracked(
                 networks,
                 () -> {
                   BridgeNetworks.create(engine, name, subnet, labels);
@@ -117,42 +118,43 @@ public final class DockerObjectManager {
                 }));
   }
 
-  private ContainerNode node(NodeSpec node, Map<String, String> addresses) throws ClusterFailed {
+  private ContainerNode createNode(NodeSpec node, Map<String, String> addresses)
+      throws ClusterFailed {
     String name = spec.containerName(node);
-    Map<String, String> own = new HashMap<>(labels);
-    own.put(DockerLabels.NODE, node.name());
+    Map<String, String> nodeLabels = new HashMap<>(labels);
+    nodeLabels.put(DockerLabels.NODE, node.name());
     if (node.diskMegabytes() > 0) {
-      own.put(DockerLabels.DISK, "1");
+      nodeLabels.put(DockerLabels.DISK, "1");
     }
     String address = Objects.requireNonNull(addresses.get(node.name()));
     try {
-      Optional<String> holder = Optional.empty();
+      Optional<String> sidecar = Optional.empty();
       HostConfig host = network(node, addresses, address);
-      List<Bind> binds = new ArrayList<>(tools(node, name, own));
+      List<Bind> binds = new ArrayList<>(createToolsVolume(node, name, nodeLabels));
       host.withBinds(binds);
       CreateContainerCmd create = engine.client().createContainerCmd(image(node));
       if (spec.hasTools()) {
-        connect(create, node, address, host);
+        configureAddress(create, node, address, host);
       } else {
-        String network = holder(node, address, host, own);
-        holder = Optional.of(network);
-        own.put(DockerLabels.NETWORK, network);
-        host = HostConfig.newHostConfig().withNetworkMode("container:" + network);
+        String sidecarId = createSidecar(node, address, host, nodeLabels);
+        sidecar = Optional.of(sidecarId);
+        nodeLabels.put(DockerLabels.NETWORK, sidecarId);
+        host = HostConfig.newHostConfig().withNetworkMode("container:" + sidecarId);
       }
       for (int at = 0; at < node.dataPaths().size(); at++) {
         String volume = at == 0 ? name : name + "-data" + (at + 1);
-        volume(node, volume, own);
+        createDataVolume(node, volume, nodeLabels);
         binds.add(new Bind(volume, new Volume(node.dataPaths().get(at))));
       }
       node.settings()
           .readOnly()
           .forEach(
               (target, source) -> binds.add(new Bind(source, new Volume(target), AccessMode.ro)));
-      create.withName(name).withLabels(own).withHostConfig(host.withBinds(binds));
-      ServerStartConfigurer.describe(node, create);
-      String id = make(containers, () -> create.exec().getId());
+      create.withName(name).withLabels(nodeLabels).withHostConfig(host.withBinds(binds));
+      ServerStartConfigurer.configure(node, create);
+      String id = createTracked(containers, () -> create.exec().getId());
       return new ContainerNode(
-          engine, ContainerHost.of(engine, shell, node.name(), address, id, holder), node);
+          engine, ContainerHost.of(engine, shell, node.name(), address, id, sidecar), node);
     } catch (DockerException e) {
       throw new ClusterFailed(
           node.name() + ": " + EngineErrorExplainer.explain(Engine.reason(e)), e);
@@ -163,20 +165,21 @@ public final class DockerObjectManager {
    * Creates an empty volume for the tools that start a server; the engine fills it from the first
    * container that mounts it, which is the sidecar of the node.
    */
-  private List<Bind> tools(NodeSpec node, String name, Map<String, String> own)
+  private List<Bind> createToolsVolume(NodeSpec node, String name, Map<String, String> nodeLabels)
       throws ClusterFailed {
     if (!node.settings().settableClocks() && !node.settings().watchedCalls()) {
       return List.of();
     }
     String tools = name + "-tools";
-    CreateVolumeCmd create = engine.client().createVolumeCmd().withName(tools).withLabels(own);
-    make(volumes, () -> create.exec().getName());
+    CreateVolumeCmd create =
+        engine.client().createVolumeCmd().withName(tools).withLabels(nodeLabels);
+    createTracked(volumes, () -> create.exec().getName());
     return List.of(new Bind(tools, new Volume(ServerClocks.FOLDER)));
   }
 
   private String image(NodeSpec node) {
-    String own = node.settings().image();
-    return own.isEmpty() ? spec.image() : own;
+    String nodeImage = node.settings().image();
+    return nodeImage.isEmpty() ? spec.image() : nodeImage;
   }
 
   /**
@@ -198,8 +201,8 @@ public final class DockerObjectManager {
               .withName(spec.containerName(next) + "-" + replacements.incrementAndGet())
               .withLabels(last.getConfig().getLabels())
               .withHostConfig(host.withBinds(binds));
-      ServerStartConfigurer.describe(next, create);
-      node.moveTo(make(containers, () -> create.exec().getId()), next);
+      ServerStartConfigurer.configure(next, create);
+      node.replaceContainer(createTracked(containers, () -> create.exec().getId()), next);
     } catch (DockerException e) {
       throw new ClusterFailed(
           node.name() + ": " + EngineErrorExplainer.explain(Engine.reason(e)), e);
@@ -218,11 +221,11 @@ public final class DockerObjectManager {
     return HostConfig.newHostConfig()
         .withNetworkMode(spec.runName())
         .withCapAdd(Capability.NET_ADMIN)
-        .withExtraHosts(hosts(addresses))
-        .withPortBindings(reach.isDirect() ? List.of() : published(node, address));
+        .withExtraHosts(extraHosts(addresses))
+        .withPortBindings(reachability.isDirect() ? List.of() : portBindings(node, address));
   }
 
-  private static void connect(
+  private static void configureAddress(
       CreateContainerCmd create, NodeSpec node, String address, HostConfig host) {
     create
         .withHostName(node.settings().hostNames().stream().findFirst().orElse(node.name()))
@@ -231,50 +234,59 @@ public final class DockerObjectManager {
   }
 
   /** Creates a container that holds the network of a node whose image has no bash and iptables. */
-  private String holder(NodeSpec node, String address, HostConfig host, Map<String, String> labels)
+  private String createSidecar(
+      NodeSpec node, String address, HostConfig host, Map<String, String> labels)
       throws ClusterFailed {
-    Map<String, String> own = new HashMap<>(labels);
-    own.remove(DockerLabels.NODE);
+    Map<String, String> sidecarLabels = new HashMap<>(labels);
+    sidecarLabels.remove(DockerLabels.NODE);
     CreateContainerCmd create =
-        ToolsImage.idle(engine, own, host).withName(spec.containerName(node) + "-network");
-    connect(create, node, address, host);
-    return make(containers, () -> create.exec().getId());
+        ToolsImage.idleContainerCommand(engine, sidecarLabels, host)
+            .withName(spec.containerName(node) + "-network");
+    configureAddress(create, node, address, host);
+    return createTracked(containers, () -> create.exec().getId());
   }
 
-  private List<PortBinding> published(NodeSpec node, String address) {
-    String at = reach.interfaceFor(engine);
+  private List<PortBinding> portBindings(NodeSpec node, String address) {
+    String bindAddress = reachability.interfaceFor(engine);
     return node.ports().stream()
         .map(port -> {
           int published =
               PublishedPorts.of(address, layout.portsPerNode(), node.ports().indexOf(port));
           Ports.Binding binding =
-              at.isEmpty()
+              bindAddress.isEmpty()
                   ? Ports.Binding.bindPort(published)
-                  : Ports.Binding.bindIpAndPort(at, published);
+                  : Ports.Binding.bindIpAndPort(bindAddress, published);
           return new PortBinding(binding, ExposedPort.tcp(port));
         })
         .toList();
   }
 
-  private void volume(NodeSpec node, String name, Map<String, String> own) throws ClusterFailed {
-    CreateVolumeCmd create = engine.client().createVolumeCmd().withName(name).withLabels(own);
+  private void createDataVolume(NodeSpec node, String name, Map<String, String> nodeLabels)
+      throws ClusterFailed {
+    CreateVolumeCmd create =
+        engine.client().createVolumeCmd().withName(name).withLabels(nodeLabels);
     if (node.diskMegabytes() > 0) {
       create.withDriverOpts(
-          Map.of("type", "ext4", "device", device(node, name + LoopDisk.FILE_VOLUME, own)));
+          Map.of(
+              "type",
+              "ext4",
+              "device",
+              createLoopDevice(node, name + LoopDisk.IMAGE_VOLUME_SUFFIX, nodeLabels)));
     }
-    make(volumes, () -> create.exec().getName());
+    createTracked(volumes, () -> create.exec().getName());
   }
 
-  private String device(NodeSpec node, String name, Map<String, String> own) throws ClusterFailed {
-    Map<String, String> labels = new HashMap<>(own);
+  private String createLoopDevice(NodeSpec node, String name, Map<String, String> nodeLabels)
+      throws ClusterFailed {
+    Map<String, String> labels = new HashMap<>(nodeLabels);
     labels.put(DockerLabels.DISK_FILE, "1");
     CreateVolumeCmd create = engine.client().createVolumeCmd().withName(name).withLabels(labels);
-    make(volumes, () -> create.exec().getName());
+    createTracked(volumes, () -> create.exec().getName());
     String folder = engine.client().inspectVolumeCmd(name).exec().getMountpoint();
-    return LoopDisk.make(Path.of(folder), node.diskMegabytes());
+    return LoopDisk.createFileSystem(Path.of(folder), node.diskMegabytes());
   }
 
-  private String[] hosts(Map<String, String> addresses) {
+  private String[] extraHosts(Map<String, String> addresses) {
     return spec.nodes().stream()
         .flatMap(node ->
             Stream.concat(Stream.of(node.name()), node.settings().hostNames().stream())
@@ -284,41 +296,43 @@ public final class DockerObjectManager {
   }
 
   /**
-   * Creates one thing and remembers its name or id. A concurrent {@link #remove} (Ctrl-C) waits for
-   * it, since it would stay otherwise.
+   * Creates one Docker object and remembers its name or id. A concurrent {@link #remove} (Ctrl-C)
+   * waits for the creation, since the object would otherwise be left behind.
    */
-  private String make(Collection<String> things, Supplier<String> creation) throws ClusterFailed {
-    underWay.readLock().lock();
+  private String createTracked(Collection<String> createdIds, Supplier<String> creation)
+      throws ClusterFailed {
+    creationLock.readLock().lock();
     try {
       if (closed) {
         throw new ClusterFailed("the cluster was removed while it was being created");
       }
-      String thing = creation.get();
-      things.add(thing);
-      return thing;
+      String id = creation.get();
+      createdIds.add(id);
+      return id;
     } finally {
-      underWay.readLock().unlock();
+      creationLock.readLock().unlock();
     }
   }
 
   /**
-   * Removes everything created so far. Idempotent; may be called while {@link #make()} is running.
-   * Returns when everything is removed.
+   * Removes everything created so far. Idempotent; may be called while {@link #createTracked()} is
+   * running. Returns when everything is removed.
    */
   public void remove() {
     closed = true;
     // An interrupted thread cannot use the engine.
     boolean interrupted = Thread.interrupted();
-    underWay.writeLock().lock();
+    creationLock.writeLock().lock();
     try {
       if (!removed) {
         removed = true;
-        ParallelTasks.each(List.copyOf(containers), RuntimeException.class, removal::container);
-        volumes.forEach(removal::volume);
-        networks.forEach(removal::network);
+        ParallelTasks.map(
+            List.copyOf(containers), RuntimeException.class, remover::removeContainer);
+        volumes.forEach(remover::removeVolume);
+        networks.forEach(remover::removeNetwork);
       }
     } finally {
-      underWay.writeLock().unlock();
+      creationLock.writeLock().unlock();
       if (interrupted) {
         Thread.currentThread().interrupt();
       }

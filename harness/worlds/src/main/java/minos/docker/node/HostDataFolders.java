@@ -18,41 +18,50 @@ public final class HostDataFolders {
   private HostDataFolders() {}
 
   /**
-   * The folders by their paths in the container. If the data folders are unknown, as in a kept
-   * cluster, all volumes of Minos count, except that of the tools.
+   * Returns the folders on the Docker host, by their paths in the container. If the data folders
+   * are unknown, as in a kept cluster, all of the node's Minos volumes count except the tools
+   * volume.
    */
   public static SequencedMap<String, Path> of(Engine engine, ContainerNode node)
       throws FaultNotInjected {
     List<Mount> mounts = engine.client().inspectContainerCmd(node.id()).exec().getMounts();
-    List<Path> known = node.spec().dataPaths().stream().map(Path::of).toList();
+    List<Path> dataPaths = node.spec().dataPaths().stream().map(Path::of).toList();
     SequencedMap<String, Path> folders = new LinkedHashMap<>();
     Optional.ofNullable(mounts).stream()
         .flatMap(List::stream)
-        .filter(mount -> known.isEmpty() ? isOwn(mount) : known.contains(inside(mount)))
-        .sorted(Comparator.comparingInt(mount -> known.indexOf(inside(mount))))
+        .filter(mount ->
+            dataPaths.isEmpty()
+                ? isMinosDataVolume(mount)
+                : dataPaths.contains(containerPath(mount)))
+        .sorted(Comparator.comparingInt(mount -> dataPaths.indexOf(containerPath(mount))))
         .forEach(mount ->
-            folders.put(inside(mount).toString(), Path.of(String.valueOf(mount.getSource()))));
+            folders.put(
+                containerPath(mount).toString(), Path.of(String.valueOf(mount.getSource()))));
     if (folders.isEmpty()) {
       throw new FaultNotInjected(node.name() + " has no volume with files to change");
     }
     return folders;
   }
 
-  private static boolean isOwn(Mount mount) {
+  private static boolean isMinosDataVolume(Mount mount) {
     return String.valueOf(mount.getName()).startsWith("minos-")
-        && !inside(mount).equals(Path.of(ServerClocks.FOLDER));
+        && !containerPath(mount).equals(Path.of(ServerClocks.FOLDER));
   }
 
-  private static Path inside(Mount mount) {
+  private static Path containerPath(Mount mount) {
     return Path.of(mount.getDestination() == null ? "" : mount.getDestination().getPath());
   }
 
-  /** The files of a node: those of its first folder by relative names, others by full paths. */
+  /**
+   * The files of a node. Files in its first folder have relative names, and all others have full
+   * paths.
+   */
   static StoredFiles files(Engine engine, ContainerNode node) throws FaultNotInjected {
     try {
       SequencedMap<String, Path> folders = new LinkedHashMap<>();
       of(engine, node)
-          .forEach((inside, path) -> folders.put(folders.isEmpty() ? "" : inside + "/", path));
+          .forEach((containerPath, path) ->
+              folders.put(folders.isEmpty() ? "" : containerPath + "/", path));
       return new DataFolderFiles(folders, node.spec().layout()::is, node.ownDisk().isPresent());
     } catch (RuntimeException e) {
       throw new FaultNotInjected(node.name() + ": its volume: " + Engine.reason(e), e);

@@ -26,15 +26,17 @@ import minos.host.net.HostNetwork;
  */
 public record KeptClusterHealer(Engine engine, BrokenOff run) {
   /**
-   * @return the state of each node after that; empty if the run was not kept
-   * @throws ClusterFailed with the first node that is not healed
+   * Heals all nodes of a run's kept cluster.
+   *
+   * @return a line with the resulting state of each node; empty if the run was not kept
+   * @throws ClusterFailed naming the first node that cannot be healed
    */
   public static List<String> heal(Engine engine, BrokenOff run) throws ClusterFailed {
-    KeptClusterHealer cluster = new KeptClusterHealer(engine, run);
+    KeptClusterHealer healer = new KeptClusterHealer(engine, run);
     List<String> lines = new ArrayList<>();
     try {
-      for (List<Container> node : cluster.containers().values()) {
-        String healed = cluster.healed(cluster.node(node.getLast())) + version(node);
+      for (List<Container> node : healer.containers().values()) {
+        String healed = healer.healNode(healer.node(node.getLast())) + upgradeNote(node);
         lines.add("healed in the kept cluster of " + run.run() + ": " + healed);
       }
       return lines;
@@ -67,7 +69,7 @@ public record KeptClusterHealer(Engine engine, BrokenOff run) {
   }
 
   /** Describes an upgrade that healing does not undo, since not every store can be downgraded. */
-  private static String version(List<Container> node) {
+  private static String upgradeNote(List<Container> node) {
     Container last = node.getLast();
     return node.size() == 1
         ? ""
@@ -86,24 +88,24 @@ public record KeptClusterHealer(Engine engine, BrokenOff run) {
     return new ContainerNode(engine, host, ownDisk ? spec.onOwnDisk(1) : spec);
   }
 
-  private String healed(ContainerNode node) throws FaultNotInjected {
+  private String healNode(ContainerNode node) throws FaultNotInjected {
     Node.State before = node.state();
     if (run.within() && before != Node.State.GONE) {
       node.kill();
     }
     if (run.within()) {
-      ServerClocks.rightForNextStart(node);
+      ServerClocks.resetForNextStart(node);
     }
     node.resources().limitCpu(1);
     node.resources().limitMemory(-1);
     node.resume();
     node.start();
-    String seen = node.name() + " was " + before + ", is " + node.state();
+    String stateChange = node.name() + " was " + before + ", is " + node.state();
     if (node.spec().diskMegabytes() > 0) {
-      node.takeOwnDisks();
+      node.enableDiskFaults();
       Saboteur.Report ignored = node.saboteur().desist();
     }
     HostNetwork.removeAllRules(node.host());
-    return seen + ", all rules, queues and limits of Minos removed";
+    return stateChange + ", all rules, queues and limits of Minos removed";
   }
 }

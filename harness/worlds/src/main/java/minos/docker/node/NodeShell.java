@@ -17,44 +17,51 @@ import minos.local.LocalProgram;
  * of 100), otherwise with docker exec.
  */
 public final class NodeShell {
-  private static final Duration LIMIT = Duration.ofSeconds(20);
+  private static final Duration TIMEOUT = Duration.ofSeconds(20);
   private static final String PATH = "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin";
 
   private final Engine engine;
-  private final boolean mayEnter;
-  private final LocalProgram entrance;
+  private final boolean mayUseNsenter;
+  private final LocalProgram nsenter;
 
   public NodeShell(Engine engine) {
     this(engine, true);
   }
 
-  public NodeShell(Engine engine, boolean mayEnter) {
+  public NodeShell(Engine engine, boolean mayUseNsenter) {
     this.engine = engine;
-    this.mayEnter =
-        mayEnter
+    this.mayUseNsenter =
+        mayUseNsenter
             && "root".equals(System.getProperty("user.name"))
             && LocalProgram.find("nsenter").isPresent();
-    this.entrance = ahead().and("nsenter", "-m", "-n", "-t");
+    this.nsenter = realTimePrefix().withArguments("nsenter", "-m", "-n", "-t");
   }
 
-  /** Returns a command that runs another one with real-time priority, if the kernel allows that. */
-  private static LocalProgram ahead() {
-    LocalProgram ahead = LocalProgram.of("chrt", "-f", "1");
-    return ahead.and("true").run(LIMIT).succeeded() ? ahead : LocalProgram.of();
+  /** Returns a command prefix that gives real-time priority, if the kernel allows that. */
+  private static LocalProgram realTimePrefix() {
+    LocalProgram realTimePrefix = LocalProgram.of("chrt", "-f", "1");
+    return realTimePrefix.withArguments("true").run(TIMEOUT).succeeded()
+        ? realTimePrefix
+        : LocalProgram.of();
   }
 
   /**
-   * @param container id
-   * @param pid id of its first process on the Docker host
+   * Runs a script and waits for it to exit.
+   *
+   * @param container the container's id
+   * @param pid the id of its first process on the Docker host
    */
   CommandResult run(String container, long pid, String script) {
-    return mayEnter && isHere(container, pid)
-        ? entrance.and(Long.toString(pid), "bash", "-s").with("PATH", PATH).run(LIMIT, script)
-        : ContainerCommand.run(engine, container, LIMIT, "bash", "-c", script);
+    return mayUseNsenter && ownsLocalPid(container, pid)
+        ? nsenter
+            .withArguments(Long.toString(pid), "bash", "-s")
+            .withEnvironment("PATH", PATH)
+            .run(TIMEOUT, script)
+        : ContainerCommand.run(engine, container, TIMEOUT, "bash", "-c", script);
   }
 
   /** Whether a process id on this machine belongs to the container. */
-  static boolean isHere(String container, long pid) {
+  static boolean ownsLocalPid(String container, long pid) {
     try {
       return pid > 0 && Files.readString(Path.of("/proc/" + pid + "/cgroup")).contains(container);
     } catch (IOException e) {
@@ -79,7 +86,7 @@ public final class NodeShell {
           .execStartCmd(exec)
           .withDetach(true)
           .exec(new ResultCallback.Adapter<Frame>())
-          .awaitCompletion(LIMIT.toSeconds(), TimeUnit.SECONDS);
+          .awaitCompletion(TIMEOUT.toSeconds(), TimeUnit.SECONDS);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }

@@ -11,23 +11,29 @@ import minos.host.syscall.ContainerSupervisor;
 import minos.host.syscall.Supervisor;
 import minos.local.LocalProgram;
 
-/** Describes how the server of a container is started. */
+/** Configures how the server of a container is started. */
 final class ServerStartConfigurer {
   /** Where a server in its container finds the supervisor of its system calls. */
-  static final Path SOCKET = Path.of(ServerClocks.FOLDER, "calls");
+  static final Path SUPERVISOR_SOCKET = Path.of(ServerClocks.FOLDER, "calls");
 
   private ServerStartConfigurer() {}
 
-  /** Sets its command, environment, user and working folder. */
-  static void describe(NodeSpec node, CreateContainerCmd create) {
+  /** Sets the server's command, environment, user and working folder. */
+  static void configure(NodeSpec node, CreateContainerCmd create) {
     Map<String, String> environment = new LinkedHashMap<>(node.environment());
     List<String> command = node.command();
     if (!command.isEmpty() && node.settings().settableClocks()) {
       command =
-          tool("sh").and(ServerClocks.FOLDER + "/" + ServerClocks.LAUNCHER).and(command).words();
+          tool("sh")
+              .withArguments(ServerClocks.FOLDER + "/" + ServerClocks.LAUNCHER)
+              .withArguments(command)
+              .commandLine();
     }
     if (!command.isEmpty() && node.settings().watchedCalls()) {
-      command = tool("perl").and(ContainerSupervisor.perlArguments(SOCKET, command)).words();
+      command =
+          tool("perl")
+              .withArguments(ContainerSupervisor.perlArguments(SUPERVISOR_SOCKET, command))
+              .commandLine();
       environment.put(Supervisor.QUIET_PERL, "0");
     }
     create.withEnv(

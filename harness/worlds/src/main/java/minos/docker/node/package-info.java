@@ -1,5 +1,5 @@
 /**
- * Creates containers, and makes hosts and nodes of them. Read {@link
+ * Creates containers, and wraps them as hosts and nodes. Read {@link
  * minos.docker.node.ContainerNode} first.
  */
 @NullMarked

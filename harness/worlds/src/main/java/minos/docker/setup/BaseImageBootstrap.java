@@ -19,12 +19,12 @@ import minos.local.LocalProgram;
  * Creates the base image from Debian packages if no registry can be reached. Uses the package
  * mirror of apt, and installs the tools that node images need.
  */
-record BaseImageBootstrap(Path log, Consumer<String> say) {
-  private static final String SUITE = "bookworm";
+record BaseImageBootstrap(Path log, Consumer<String> progress) {
+  private static final String DEBIAN_RELEASE = "bookworm";
   private static final String PACKAGES = "iproute2,iptables,libfaketime,procps";
-  private static final Duration LIMIT = Duration.ofMinutes(15);
+  private static final Duration COMMAND_TIMEOUT = Duration.ofMinutes(15);
 
-  void make(Engine engine) throws ClusterFailed {
+  void createImage(Engine engine) throws ClusterFailed {
     Path folder;
     try {
       folder = Files.createTempDirectory("minos-bootstrap-");
@@ -34,33 +34,34 @@ record BaseImageBootstrap(Path log, Consumer<String> say) {
     }
     Path root = folder.resolve("root");
     try {
-      fill(root);
+      runDebootstrap(root);
       build(engine, folder, root);
     } finally {
-      LocalProgram.of("umount", root + "/proc", root + "/sys").runInto(LIMIT, log);
-      LocalProgram.of("rm", "-rf", "--one-file-system", folder.toString()).runInto(LIMIT, log);
+      LocalProgram.of("umount", root + "/proc", root + "/sys").runWithLog(COMMAND_TIMEOUT, log);
+      LocalProgram.of("rm", "-rf", "--one-file-system", folder.toString())
+          .runWithLog(COMMAND_TIMEOUT, log);
     }
   }
 
-  private void fill(Path root) throws ClusterFailed {
+  private void runDebootstrap(Path root) throws ClusterFailed {
     List<String> words =
         new ArrayList<>(List.of("debootstrap", "--variant=minbase", "--include=" + PACKAGES));
-    words.addAll(List.of(SUITE, root.toString()));
+    words.addAll(List.of(DEBIAN_RELEASE, root.toString()));
     // Without a mirror, as on other distributions, debootstrap uses its default.
     mirror().ifPresent(words::add);
-    say.accept(String.join(" ", words) + ", log file " + log);
+    progress.accept(String.join(" ", words) + ", log file " + log);
     LocalProgram command = LocalProgram.of(words);
     String proxy = aptProxy();
     if (!proxy.isEmpty()) {
-      command = command.with("http_proxy", proxy).with("https_proxy", proxy);
+      command = command.withEnvironment("http_proxy", proxy).withEnvironment("https_proxy", proxy);
     }
-    if (!command.runInto(LIMIT, log).succeeded()) {
+    if (!command.runWithLog(COMMAND_TIMEOUT, log).succeeded()) {
       throw new ClusterFailed("debootstrap failed, see " + log);
     }
   }
 
   private static Optional<String> mirror() {
-    return DebianMirror.among(
+    return DebianMirror.find(
             apt("--print-uris", "update"),
             apt("indextargets", "--format", DebianMirror.ORIGIN_FORMAT))
         .filter(
@@ -69,8 +70,8 @@ record BaseImageBootstrap(Path log, Consumer<String> say) {
 
   private static List<String> apt(String... arguments) {
     return LocalProgram.of("apt-get", "-o", "Debug::NoLocking=true")
-        .and(arguments)
-        .run(LIMIT)
+        .withArguments(arguments)
+        .run(COMMAND_TIMEOUT)
         .output()
         .lines()
         .toList();
@@ -85,13 +86,13 @@ record BaseImageBootstrap(Path log, Consumer<String> say) {
   }
 
   private void build(Engine engine, Path folder, Path root) throws ClusterFailed {
-    say.accept("building " + Images.BASE);
+    progress.accept("building " + Images.BASE);
     Path context = folder.resolve("context");
     LocalProgram tar =
         LocalProgram.of("tar", "-C", root.toString(), "-c")
-            .and("-f", context.resolve("root.tar").toString())
-            .and("--exclude=./var/cache/apt/*", "--exclude=./var/lib/apt/lists/*")
-            .and("--exclude=./proc/*", "--exclude=./sys/*", ".");
+            .withArguments("-f", context.resolve("root.tar").toString())
+            .withArguments("--exclude=./var/cache/apt/*", "--exclude=./var/lib/apt/lists/*")
+            .withArguments("--exclude=./proc/*", "--exclude=./sys/*", ".");
     try {
       Files.createDirectory(context);
       Files.writeString(
@@ -99,10 +100,10 @@ record BaseImageBootstrap(Path log, Consumer<String> say) {
     } catch (IOException e) {
       throw new ClusterFailed("cannot write " + context + ": " + e.getMessage(), e);
     }
-    if (!tar.runInto(LIMIT, log).succeeded()) {
+    if (!tar.runWithLog(COMMAND_TIMEOUT, log).succeeded()) {
       throw new ClusterFailed("tar failed, see " + log);
     }
     String id = Images.build(engine, Images.BASE, context, Map.of(), line -> {});
-    say.accept("created base image " + Images.shortId(id));
+    progress.accept("created base image " + Images.shortId(id));
   }
 }

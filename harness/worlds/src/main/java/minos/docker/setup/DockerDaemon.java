@@ -14,7 +14,7 @@ import minos.time.Polling;
 import minos.time.Time;
 
 /** Starts Docker's daemon so that it outlives Minos. */
-record DockerDaemon(Time time, Consumer<String> say, Path log) {
+record DockerDaemon(Time time, Consumer<String> progress, Path log) {
   private static final Duration START_LIMIT = Duration.ofSeconds(60);
   private static final Path PID_FILE = Path.of("/var/run/docker.pid");
 
@@ -26,13 +26,13 @@ record DockerDaemon(Time time, Consumer<String> say, Path log) {
     }
     long began = time.nanos();
     if (Files.isDirectory(Path.of("/run/systemd/system"))) {
-      say.accept("starting the docker service");
-      LocalProgram.of("systemctl", "start", "docker").runInto(START_LIMIT, log);
+      progress.accept("starting the docker service");
+      LocalProgram.of("systemctl", "start", "docker").runWithLog(START_LIMIT, log);
     } else {
       removeStalePidFile();
-      say.accept("starting dockerd, log file " + log);
+      progress.accept("starting dockerd, log file " + log);
       // A session of its own, so that it survives Ctrl-C and the end of Minos.
-      LocalProgram.of("setsid", "--fork", "dockerd").runInto(START_LIMIT, log);
+      LocalProgram.of("setsid", "--fork", "dockerd").runWithLog(START_LIMIT, log);
     }
     AtomicReference<Optional<Engine>> engine = new AtomicReference<>(Optional.empty());
     if (!Polling.until(START_LIMIT, () -> engine.updateAndGet(none -> connect()).isPresent())) {
@@ -59,11 +59,11 @@ record DockerDaemon(Time time, Consumer<String> say, Path log) {
       }
       String text = Files.readString(PID_FILE).strip();
       if (text.matches("\\d{1,9}") && isDaemon(Long.parseLong(text))) {
-        say.accept("dockerd is already running as process " + text);
+        progress.accept("dockerd is already running as process " + text);
         return;
       }
       Files.delete(PID_FILE);
-      say.accept("removed " + PID_FILE + ", because no dockerd has process id " + text);
+      progress.accept("removed " + PID_FILE + ", because no dockerd has process id " + text);
     } catch (IOException e) {
       throw new ClusterFailed("cannot read or remove " + PID_FILE + ": " + e.getMessage(), e);
     }

@@ -22,16 +22,18 @@ public final class DockerInstaller {
 
   private final Time time;
   private final Consumer<String> progress;
-  private final long began;
+  private final long startNanos;
   private final Path log;
 
   /**
-   * @param progress receives each step, one line each
+   * Creates the installer and chooses its log file.
+   *
+   * @param progress receives one line for each step
    */
   public DockerInstaller(Time time, Consumer<String> progress) throws ClusterFailed {
     this.time = time;
     this.progress = progress;
-    this.began = time.nanos();
+    this.startNanos = time.nanos();
     this.log = logFile("minos-doctor.log");
   }
 
@@ -41,34 +43,34 @@ public final class DockerInstaller {
    * @throws ClusterFailed at the first step that fails, with one line that names it
    */
   public void run() throws ClusterFailed {
-    try (Engine engine = engine()) {
-      say("Docker engine " + engine.version() + " responds at " + engine.endpoint());
-      baseImage(engine);
+    try (Engine engine = ensureEngine()) {
+      reportProgress("Docker engine " + engine.version() + " responds at " + engine.endpoint());
+      ensureBaseImage(engine);
     }
   }
 
-  private Engine engine() throws ClusterFailed {
+  private Engine ensureEngine() throws ClusterFailed {
     try {
       return Engine.connect();
     } catch (ClusterFailed e) {
-      say(String.valueOf(e.getMessage()));
+      reportProgress(String.valueOf(e.getMessage()));
     }
-    mayChangeThisMachine("Docker");
+    requireRootAndApt("Docker");
     install("dockerd", "docker.io", "iptables");
-    return new DockerDaemon(time, this::say, logFile("minos-dockerd.log")).start();
+    return new DockerDaemon(time, this::reportProgress, logFile("minos-dockerd.log")).start();
   }
 
-  private void baseImage(Engine engine) throws ClusterFailed {
+  private void ensureBaseImage(Engine engine) throws ClusterFailed {
     if (Images.id(engine, Images.BASE).isPresent()) {
-      say("base image " + Images.BASE + " is available");
+      reportProgress("base image " + Images.BASE + " is available");
     } else if (!pull(engine)) {
-      mayChangeThisMachine("the base image");
+      requireRootAndApt("the base image");
       install("debootstrap", "debootstrap");
-      new BaseImageBootstrap(log, this::say).make(engine);
+      new BaseImageBootstrap(log, this::reportProgress).createImage(engine);
     }
   }
 
-  private static void mayChangeThisMachine(String what) throws ClusterFailed {
+  private static void requireRootAndApt(String what) throws ClusterFailed {
     boolean apt = LocalProgram.find("apt-get").isPresent();
     boolean root = "root".equals(System.getProperty("user.name"));
     if (!apt || !root) {
@@ -85,38 +87,40 @@ public final class DockerInstaller {
 
   private void install(String program, String... packages) throws ClusterFailed {
     if (LocalProgram.find(program).isPresent()) {
-      say(program + " is installed");
+      reportProgress(program + " is installed");
       return;
     }
-    say("installing " + String.join(" ", packages));
-    LocalProgram apt = LocalProgram.of("apt-get").with("DEBIAN_FRONTEND", "noninteractive");
-    LocalProgram install = apt.and("install", "-y", "--no-install-recommends").and(packages);
-    if (install.runInto(INSTALL_LIMIT, log).succeeded()) {
+    reportProgress("installing " + String.join(" ", packages));
+    LocalProgram apt =
+        LocalProgram.of("apt-get").withEnvironment("DEBIAN_FRONTEND", "noninteractive");
+    LocalProgram install =
+        apt.withArguments("install", "-y", "--no-install-recommends").withArguments(packages);
+    if (install.runWithLog(INSTALL_LIMIT, log).succeeded()) {
       return;
     }
-    say("updating the package lists first");
+    reportProgress("updating the package lists first");
     // Some package sources may be unreachable; the second install shows whether that matters.
-    apt.and("update").runInto(INSTALL_LIMIT, log);
-    if (!install.runInto(INSTALL_LIMIT, log).succeeded()) {
+    apt.withArguments("update").runWithLog(INSTALL_LIMIT, log);
+    if (!install.runWithLog(INSTALL_LIMIT, log).succeeded()) {
       throw new ClusterFailed(
           "apt-get install " + String.join(" ", packages) + " failed, see " + log);
     }
   }
 
   private boolean pull(Engine engine) {
-    say("pulling " + Images.BASE);
+    reportProgress("pulling " + Images.BASE);
     try {
       ImagePuller.ensure(engine, Images.BASE, StartProgress.NONE);
-      say("pulled");
+      reportProgress("pulled");
       return true;
     } catch (ClusterFailed e) {
-      say(String.valueOf(e.getMessage()));
+      reportProgress(String.valueOf(e.getMessage()));
       return false;
     }
   }
 
-  private void say(String line) {
-    double seconds = (time.nanos() - began) / 1e9;
+  private void reportProgress(String line) {
+    double seconds = (time.nanos() - startNanos) / 1e9;
     progress.accept("%6.1f s  %s".formatted(seconds, line));
   }
 

@@ -17,26 +17,31 @@ import minos.text.MinosCommandName;
 /**
  * Checks what this machine can run, and reports one finding after the other.
  *
- * @param each receives every finding as soon as it is known
- * @param clearing called once if an engine responds
+ * @param listener receives every finding as soon as it is known
+ * @param cleanup called once if an engine responds
  */
-public record Doctor(Consumer<DoctorFinding> each, Cleanup clearing) {
-  private static final String FIX = MinosCommandName.get() + " doctor --fix";
+public record Doctor(Consumer<DoctorFinding> listener, Cleanup cleanup) {
+  private static final String FIX_COMMAND = MinosCommandName.get() + " doctor --fix";
 
   /** Heals and removes leftovers of killed runs. */
   public interface Cleanup {
     /**
+     * Performs the cleanup.
+     *
      * @return the actions taken, one line each
      * @throws ClusterFailed if something could not be removed
      */
     List<String> clear() throws ClusterFailed;
   }
 
-  /** Checks everything; changes nothing except leftovers of killed runs. */
+  /**
+   * Checks everything, and returns whether runs in containers are possible. Changes nothing except
+   * for removing the leftovers of killed runs.
+   */
   public boolean examine() {
-    each.accept(jdk());
-    boolean containers = containers();
-    each.accept(browser());
+    listener.accept(jdk());
+    boolean containers = checkContainers();
+    listener.accept(browser());
     return containers;
   }
 
@@ -44,42 +49,45 @@ public record Doctor(Consumer<DoctorFinding> each, Cleanup clearing) {
     return DoctorFinding.ok("JDK", Runtime.version() + " in " + System.getProperty("java.home"));
   }
 
-  private boolean containers() {
+  private boolean checkContainers() {
     try (Engine engine = Engine.connect()) {
-      each.accept(
+      listener.accept(
           DoctorFinding.ok(
               "Docker engine",
               "%s, API %s, kernel %s, at %s"
                   .formatted(
                       engine.version(), engine.apiVersion(), engine.kernel(), engine.endpoint())));
-      leftovers(engine);
-      Optional<String> unmet = EngineRequirements.unmet(engine);
+      checkLeftovers(engine);
+      Optional<String> unmet = EngineRequirements.whyUnusable(engine);
       unmet.ifPresent(why ->
-          each.accept(
+          listener.accept(
               DoctorFinding.missing(
                   "processes", why, "use cgroup v2, or a Docker engine that runs as root")));
-      return images(engine) && unmet.isEmpty();
+      return checkImages(engine) && unmet.isEmpty();
     } catch (ClusterFailed e) {
-      each.accept(DoctorFinding.missing("Docker engine", String.valueOf(e.getMessage()), FIX));
+      listener.accept(
+          DoctorFinding.missing("Docker engine", String.valueOf(e.getMessage()), FIX_COMMAND));
       for (String what : List.of("leftovers", "base image", "node image", "route to containers")) {
-        each.accept(
+        listener.accept(
             DoctorFinding.unknown(what, "not tested, because no Docker engine responds", ""));
       }
-      FaultSupportProbe.unasked("not tested, because no Docker engine responds").forEach(each);
+      FaultSupportProbe.untestedFindings("not tested, because no Docker engine responds")
+          .forEach(listener);
       return false;
     }
   }
 
-  private void leftovers(Engine engine) throws ClusterFailed {
-    each.accept(cleared());
-    for (String removal : LeftoverRemover.kept(engine)) {
-      each.accept(DoctorFinding.ok("kept cluster", "kept as requested; to remove it: " + removal));
+  private void checkLeftovers(Engine engine) throws ClusterFailed {
+    listener.accept(removeLeftovers());
+    for (String removal : LeftoverRemover.keptClusterRemovals(engine)) {
+      listener.accept(
+          DoctorFinding.ok("kept cluster", "kept as requested; to remove it: " + removal));
     }
   }
 
-  private DoctorFinding cleared() {
+  private DoctorFinding removeLeftovers() {
     try {
-      List<String> done = clearing.clear();
+      List<String> done = cleanup.clear();
       return DoctorFinding.ok("leftovers", done.isEmpty() ? "none" : String.join("; ", done));
     } catch (ClusterFailed e) {
       return DoctorFinding.missing(
@@ -87,35 +95,38 @@ public record Doctor(Consumer<DoctorFinding> each, Cleanup clearing) {
     }
   }
 
-  private boolean images(Engine engine) {
+  private boolean checkImages(Engine engine) {
     Optional<String> base = Images.id(engine, Images.BASE);
     List<String> built = Images.built(engine);
     DoctorFinding baseImage =
         base.map(id -> DoctorFinding.ok("base image", Images.BASE + " " + Images.shortId(id)))
             .orElseGet(() -> absentBase(engine));
-    each.accept(baseImage);
-    each.accept(
+    listener.accept(baseImage);
+    listener.accept(
         built.isEmpty()
             ? DoctorFinding.unknown(
                 "node image", "not built", "the first " + MinosCommandName.get() + " run builds it")
             : DoctorFinding.ok("node image", String.join(", ", built)));
     List<String> probed = built.isEmpty() ? base.map(id -> Images.BASE).stream().toList() : built;
-    DoctorFinding reach = reach(engine);
-    each.accept(reach);
+    DoctorFinding reachability = reachability(engine);
+    listener.accept(reachability);
     if (probed.isEmpty()) {
-      FaultSupportProbe.unasked("not tested, because there is no image").forEach(each);
+      FaultSupportProbe.untestedFindings("not tested, because there is no image").forEach(listener);
       return baseImage.status() == DoctorFinding.Status.UNKNOWN;
     }
     List<DoctorFinding> findings = FaultSupportProbe.ofFirstUsable(engine, probed);
-    findings.forEach(each);
-    return FaultSupportProbe.suffices(findings) && reach.status() == DoctorFinding.Status.OK;
+    findings.forEach(listener);
+    return FaultSupportProbe.supportsPartitions(findings)
+        && reachability.status() == DoctorFinding.Status.OK;
   }
 
   private static DoctorFinding absentBase(Engine engine) {
     return ImagePuller.obstacle(engine, Images.BASE)
         .map(why ->
             DoctorFinding.missing(
-                "base image", Images.BASE + " is missing and cannot be pulled: " + why, FIX))
+                "base image",
+                Images.BASE + " is missing and cannot be pulled: " + why,
+                FIX_COMMAND))
         .orElseGet(() ->
             DoctorFinding.unknown(
                 "base image",
@@ -123,7 +134,7 @@ public record Doctor(Consumer<DoctorFinding> each, Cleanup clearing) {
                 "the first " + MinosCommandName.get() + " run pulls it"));
   }
 
-  private static DoctorFinding reach(Engine engine) {
+  private static DoctorFinding reachability(Engine engine) {
     String what = "route to containers";
     try {
       return DoctorFinding.ok(what, "clients reach containers " + ContainerReachability.of(engine));

@@ -13,31 +13,31 @@ final class FaultSupportProbe {
   private static final String IPTABLES = "iptables in a container";
 
   /** A feature to test: its name, a command that uses it, and advice if it is missing. */
-  private record Power(String key, String what, String command, String remedy) {}
+  private record Feature(String key, String what, String command, String remedy) {}
 
-  private static final List<Power> POWERS =
+  private static final List<Feature> FEATURES =
       List.of(
-          new Power(
+          new Feature(
               "iptables",
               IPTABLES,
               "iptables -w -A INPUT -s 192.0.2.1 -j DROP",
               "needed for partitions: use a Linux kernel with netfilter"),
-          new Power(
+          new Feature(
               "statistic",
               "iptables statistic",
               "iptables -w -A INPUT -m statistic --mode random --probability 0.1 -j DROP",
               "needed for packet loss: load kernel module xt_statistic"),
-          new Power(
+          new Feature(
               "netem",
               "netem",
               "tc qdisc add dev lo root netem delay 1ms",
               "needed for delayed and reordered packets: load kernel module sch_netem"),
-          new Power(
+          new Feature(
               "tbf",
               "tbf",
               "tc qdisc replace dev lo root tbf rate 1mbit burst 32kbit latency 400ms",
               "needed for slow links: load kernel module sch_tbf"),
-          new Power(
+          new Feature(
               "faketime",
               "libfaketime",
               "ls /usr/lib/*/faketime/libfaketimeMT.so.1",
@@ -46,17 +46,17 @@ final class FaultSupportProbe {
   private FaultSupportProbe() {}
 
   /**
-   * Tests one image after another until one supports partitions, because an image of a user may
-   * have no shell.
+   * Tests one image after another until one supports partitions, because a user's image may have no
+   * shell.
    *
    * @param images at least one
-   * @return findings of the image that suffices, otherwise of the last one
+   * @return the findings for the first image that supports partitions, or else for the last image
    */
   static List<DoctorFinding> ofFirstUsable(Engine engine, List<String> images) {
     List<DoctorFinding> findings = List.of();
     for (String image : images) {
       findings = of(engine, image);
-      if (suffices(findings)) {
+      if (supportsPartitions(findings)) {
         break;
       }
     }
@@ -67,30 +67,32 @@ final class FaultSupportProbe {
     try {
       return read(OneShotContainer.run(engine, image, script()), image);
     } catch (ClusterFailed e) {
-      return unasked(String.valueOf(e.getMessage()));
+      return untestedFindings(String.valueOf(e.getMessage()));
     }
   }
 
-  static List<DoctorFinding> unasked(String why) {
-    return POWERS.stream().map(power -> DoctorFinding.unknown(power.what(), why, "")).toList();
+  static List<DoctorFinding> untestedFindings(String why) {
+    return FEATURES.stream()
+        .map(feature -> DoctorFinding.unknown(feature.what(), why, ""))
+        .toList();
   }
 
   /**
    * Whether partitions are available; every run in containers needs them, whereas other faults are
    * optional.
    */
-  static boolean suffices(List<DoctorFinding> findings) {
+  static boolean supportsPartitions(List<DoctorFinding> findings) {
     return findings.stream()
         .anyMatch(f -> f.what().equals(IPTABLES) && f.status() == DoctorFinding.Status.OK);
   }
 
   static String script() {
-    return POWERS.stream()
-        .map(power ->
+    return FEATURES.stream()
+        .map(feature ->
             """
             if out=$(%s 2>&1); then echo "%s ok"; else echo "%s $? ${out//$'\\n'/ }"; fi
             """
-                .formatted(power.command(), power.key(), power.key()))
+                .formatted(feature.command(), feature.key(), feature.key()))
         .collect(Collectors.joining());
   }
 
@@ -105,27 +107,27 @@ final class FaultSupportProbe {
             .map(line -> line.split(" ", 2))
             .filter(parts -> parts.length == 2)
             .collect(Collectors.toMap(parts -> parts[0], parts -> parts[1], (a, b) -> a));
-    return POWERS.stream()
-        .map(power -> finding(power, byKey.getOrDefault(power.key(), ""), image))
+    return FEATURES.stream()
+        .map(feature -> finding(feature, byKey.getOrDefault(feature.key(), ""), image))
         .toList();
   }
 
-  private static DoctorFinding finding(Power power, String answer, String image) {
+  private static DoctorFinding finding(Feature feature, String answer, String image) {
     if (answer.equals("ok")) {
-      return DoctorFinding.ok(power.what(), "works in " + image);
+      return DoctorFinding.ok(feature.what(), "works in " + image);
     }
     if (answer.isEmpty()) {
-      return DoctorFinding.unknown(power.what(), "no output from a container of " + image, "");
+      return DoctorFinding.unknown(feature.what(), "no output from a container of " + image, "");
     }
-    if (answer.startsWith("127 ") || power.key().equals("faketime")) {
+    if (answer.startsWith("127 ") || feature.key().equals("faketime")) {
       return DoctorFinding.unknown(
-          power.what(),
+          feature.what(),
           "not in " + image,
           "the node image contains it; the first "
               + MinosCommandName.get()
               + " run builds that image");
     }
     return DoctorFinding.missing(
-        power.what(), answer.replaceAll("^\\d+ ", "").strip(), power.remedy());
+        feature.what(), answer.replaceAll("^\\d+ ", "").strip(), feature.remedy());
   }
 }

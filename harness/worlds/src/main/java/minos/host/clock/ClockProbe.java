@@ -14,13 +14,13 @@ public interface ClockProbe {
   /**
    * Verifies that the server itself, and not only this probe, sees the changed clocks.
    *
-   * @param setting sets its clocks once more, to the true time
-   * @throws FaultNotInjected with the reason why its clocks cannot be changed
+   * @param setting sets the node's clocks once more, to the true time
+   * @throws FaultNotInjected with the reason why the clocks cannot be changed
    */
-  default void requireEffect(Setting setting) throws FaultNotInjected {}
+  default void requireEffect(ClockSetter setting) throws FaultNotInjected {}
 
   /** A task that sets the clocks of the node. */
-  interface Setting {
+  interface ClockSetter {
     void apply() throws FaultNotInjected;
   }
 

@@ -7,30 +7,32 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 /**
- * Machine code for x86-64 that replaces the three functions of the vDSO that read the wall clock.
- * It asks the kernel, adds an offset, and notes the result, which proves that it was called.
+ * Machine code for x86-64 that replaces the three vDSO functions that read the wall clock. It gets
+ * the time from the kernel, adds an offset, and stores the result as proof that it was called.
  */
 final class ClockShiftCode {
-  /** The room for the offset, the mark and the code, in this order. */
+  /** The space reserved for the offset, the marker and the code, in this order. */
   static final int BYTES = 256;
 
-  /** "minosclk": tells a process that has the code, such as the child of a fork. */
-  static final long MARK = 0x6b6c63736f6e696dL;
+  /** "minosclk": identifies a process that already has the code, such as a forked child. */
+  static final long MARKER = 0x6b6c63736f6e696dL;
 
   private final ByteBuffer code = ByteBuffer.allocate(BYTES).order(ByteOrder.LITTLE_ENDIAN);
   private final Map<String, Long> functions = new LinkedHashMap<>();
-  private final long start;
-  private final long shiftedTime;
+  private final long startAddress;
+  private final long shiftedTimeAddress;
 
   /**
-   * @param start address at which the code will be
-   * @param reading address of 8 writable bytes, for the latest reading in nanoseconds
+   * Assembles the code.
+   *
+   * @param startAddress the address at which the code will be placed
+   * @param readingAddress the address of 8 writable bytes, for the latest reading in nanoseconds
    */
-  ClockShiftCode(long start, long reading) {
-    this.start = start;
-    code.putLong(0).putLong(MARK);
-    this.shiftedTime = here();
-    addShiftedTime(reading);
+  ClockShiftCode(long startAddress, long readingAddress) {
+    this.startAddress = startAddress;
+    code.putLong(0).putLong(MARKER);
+    this.shiftedTimeAddress = currentAddress();
+    addShiftedTime(readingAddress);
     addClockGettime();
     addGettimeofday();
     addTime();
@@ -46,8 +48,8 @@ final class ClockShiftCode {
   }
 
   /** The first 8 bytes of a function, changed so that they jump to its replacement. */
-  static byte[] jump(byte[] first, long function, long replacement) {
-    return ByteBuffer.wrap(first.clone())
+  static byte[] jump(byte[] originalBytes, long function, long replacement) {
+    return ByteBuffer.wrap(originalBytes.clone())
         .order(ByteOrder.LITTLE_ENDIAN)
         .put((byte) 0xe9)
         .putInt(Math.toIntExact(replacement - (function + 5)))
@@ -55,21 +57,21 @@ final class ClockShiftCode {
   }
 
   /** Returns seconds in rax and nanoseconds in rdx; keeps r8. */
-  private void addShiftedTime(long reading) {
+  private void addShiftedTime(long readingAddress) {
     add("488d7424f0"); // lea rsi, [rsp-16]
     add("31ff"); // xor edi, edi: CLOCK_REALTIME
     add("b8e4000000 0f05"); // system call clock_gettime
     add("48690600ca9a3b"); // imul rax, [rsi], 10^9
     add("48034608"); // add rax, [rsi+8]
-    add("48b9").putLong(start); // mov rcx, address of the offset
+    add("48b9").putLong(startAddress); // mov rcx, address of the offset
     add("480301"); // add rax, [rcx]
-    add("48a3").putLong(reading); // mov [reading], rax
+    add("48a3").putLong(readingAddress); // mov [reading], rax
     add("31d2 b900ca9a3b 48f7f1"); // divide by 10^9
     add("c3"); // ret
   }
 
   private void addClockGettime() {
-    functions.put("__vdso_clock_gettime", here());
+    functions.put("__vdso_clock_gettime", currentAddress());
     add("85ff 740d"); // if the clock is CLOCK_REALTIME,
     add("83ff05 7408"); // or CLOCK_REALTIME_COARSE, skip the next line
     add("b8e4000000 0f05 c3"); // return the system call clock_gettime
@@ -80,7 +82,7 @@ final class ClockShiftCode {
   }
 
   private void addGettimeofday() {
-    functions.put("__vdso_gettimeofday", here());
+    functions.put("__vdso_gettimeofday", currentAddress());
     add("4989f8"); // mov r8, rdi
     add("b860000000 0f05"); // system call gettimeofday, for the time zone
     add("4d85c0 7501 c3"); // return if r8 is null
@@ -92,7 +94,7 @@ final class ClockShiftCode {
   }
 
   private void addTime() {
-    functions.put("__vdso_time", here());
+    functions.put("__vdso_time", currentAddress());
     add("4989f8"); // mov r8, rdi
     callShiftedTime();
     add("4d85c0 7403 498900"); // mov [r8], rax, unless r8 is null
@@ -100,11 +102,11 @@ final class ClockShiftCode {
   }
 
   private void callShiftedTime() {
-    add("e8").putInt(Math.toIntExact(shiftedTime - (here() + Integer.BYTES)));
+    add("e8").putInt(Math.toIntExact(shiftedTimeAddress - (currentAddress() + Integer.BYTES)));
   }
 
-  private long here() {
-    return start + code.position();
+  private long currentAddress() {
+    return startAddress + code.position();
   }
 
   private ByteBuffer add(String hex) {

@@ -11,7 +11,7 @@ public final class PeriodicShift {
 
   /** Sets the offset of a wall clock. */
   public interface Shift {
-    void by(long millis) throws FaultNotInjected;
+    void shiftBy(long millis) throws FaultNotInjected;
   }
 
   public PeriodicShift(long periodMillis, long firstMillis, long secondMillis, Shift shift) {
@@ -23,7 +23,7 @@ public final class PeriodicShift {
   private void run(Duration period, long firstMillis, long secondMillis, Shift shift) {
     try {
       for (boolean isFirst = true; !Polling.until(period, () -> isOver); isFirst = !isFirst) {
-        shift.by(isFirst ? firstMillis : secondMillis);
+        shift.shiftBy(isFirst ? firstMillis : secondMillis);
       }
     } catch (FaultNotInjected e) {
       // The node is down; its clock is checked again at the end of the fault.

@@ -15,9 +15,9 @@ import minos.time.Polling;
 public record PreloadedLibraryClockProbe(Host node) implements ClockProbe {
   private static final Duration EFFECT_LIMIT = Duration.ofSeconds(5);
 
-  private static final String READ =
+  private static final String READ_CLOCKS_COMMAND =
       "sh %1$s/%2$s sh %1$s/%3$s "
-          .formatted(ServerClocks.FOLDER, ServerClocks.LAUNCHER, ServerClocks.CLOCKS);
+          .formatted(ServerClocks.FOLDER, ServerClocks.LAUNCHER, ServerClocks.PRINT_CLOCKS_SCRIPT);
 
   private static final Pattern CLOCKS = Pattern.compile("clocks (\\d+) (\\d+) (\\d+)");
   private static final Pattern RATE = Pattern.compile("rate ([\\d.]+) ([\\d.]+)");
@@ -27,13 +27,13 @@ public record PreloadedLibraryClockProbe(Host node) implements ClockProbe {
    * Tests whether the clock file was read after it was last written; every reading of the clock
    * reads this file.
    */
-  private static final String IS_READ =
+  private static final String WAS_READ_SCRIPT =
       "test \"$(stat -c %%x %1$s/clock)\" '>' \"$(stat -c %%y %1$s/clock)\""
           .formatted(ServerClocks.FOLDER);
 
   @Override
   public Reading read(long waitMillis) throws FaultNotInjected {
-    String output = node.run(READ + waitMillis / 1000.0).output();
+    String output = node.run(READ_CLOCKS_COMMAND + waitMillis / 1000.0).output();
     double[] clocks = numbers(CLOCKS, output);
     long offset = Math.round((clocks[1] - (clocks[0] + clocks[2]) / 2) / 1000);
     if (waitMillis == 0) {
@@ -59,15 +59,15 @@ public record PreloadedLibraryClockProbe(Host node) implements ClockProbe {
    * clocks cannot be changed.
    */
   @Override
-  public void requireEffect(Setting setting) throws FaultNotInjected {
-    String refused =
+  public void requireEffect(ClockSetter setting) throws FaultNotInjected {
+    String refusalReason =
         node.run("cat " + ServerClocks.FOLDER + "/refused 2>/dev/null").output().strip();
-    if (!refused.isEmpty()) {
+    if (!refusalReason.isEmpty()) {
       throw new FaultNotInjected(
-          node.name() + ": its clocks cannot be changed, because " + refused);
+          node.name() + ": its clocks cannot be changed, because " + refusalReason);
     }
     setting.apply();
-    if (!Polling.until(EFFECT_LIMIT, this::isRead) && recordsAccess()) {
+    if (!Polling.until(EFFECT_LIMIT, this::wasClockFileRead) && recordsAccess()) {
       throw new FaultNotInjected(
           node.name()
               + ": its clocks cannot be changed, because its server does not read them through the"
@@ -75,13 +75,16 @@ public record PreloadedLibraryClockProbe(Host node) implements ClockProbe {
     }
   }
 
-  private boolean isRead() throws FaultNotInjected {
-    return node.run(IS_READ).succeeded();
+  private boolean wasClockFileRead() throws FaultNotInjected {
+    return node.run(WAS_READ_SCRIPT).succeeded();
   }
 
-  /** Whether the file system records access times, tested with a reading by the probe itself. */
+  /**
+   * Whether the file system records access times, tested by letting the probe itself read the
+   * clock.
+   */
   private boolean recordsAccess() throws FaultNotInjected {
     Reading ignored = read(0);
-    return isRead();
+    return wasClockFileRead();
   }
 }

@@ -22,29 +22,34 @@ final class ProcessVdso implements AutoCloseable {
   private static final int ELF_MAGIC = 0x464c457f;
   private static final int ELF_X86_64 = 62;
   private static final int SECTION_BYTES = 64;
-  private static final int SECTION_OF_SYMBOLS = 11;
+  private static final int SHT_DYNSYM = 11;
   private static final int SYMBOL_BYTES = 24;
 
   private final RandomAccessFile memory;
   private final Mapping vdso;
 
   /** The code goes into the unused end of the vDSO. */
-  private final long code;
+  private final long codeAddress;
 
-  /** The kernel leaves the top 8 bytes of the stack unused; the vDSO is not writable. */
-  private final long reading;
+  /**
+   * The latest reading goes into the top 8 bytes of the stack, which the kernel leaves unused; the
+   * process cannot write to the vDSO.
+   */
+  private final long readingAddress;
 
   private record Mapping(long start, long end) {}
 
   /**
+   * Opens the memory of a process.
+   *
    * @throws IOException if the process has ended, or belongs to another user
    */
   ProcessVdso(long pid) throws IOException {
     Path folder = ProcFolder.PATH.resolve(Long.toString(pid));
     List<String> maps = Files.readAllLines(folder.resolve("maps"), StandardCharsets.ISO_8859_1);
     this.vdso = mapping(maps, "[vdso]");
-    this.code = vdso.end() - ClockShiftCode.BYTES;
-    this.reading = mapping(maps, "[stack]").end() - Long.BYTES;
+    this.codeAddress = vdso.end() - ClockShiftCode.BYTES;
+    this.readingAddress = mapping(maps, "[stack]").end() - Long.BYTES;
     this.memory = new RandomAccessFile(folder.resolve("mem").toFile(), "rw");
   }
 
@@ -59,7 +64,7 @@ final class ProcessVdso implements AutoCloseable {
   }
 
   boolean isPatched() throws IOException {
-    return read(code + Long.BYTES, Long.BYTES).getLong() == ClockShiftCode.MARK;
+    return read(codeAddress + Long.BYTES, Long.BYTES).getLong() == ClockShiftCode.MARKER;
   }
 
   /** Makes the wall clock of the process run this much ahead. */
@@ -67,41 +72,42 @@ final class ProcessVdso implements AutoCloseable {
     if (!isPatched()) {
       patch();
     }
-    write(code, nanos);
+    write(codeAddress, nanos);
   }
 
   /** The latest time that the process has read since the last call, in nanoseconds; 0 if none. */
-  long takeReading() throws IOException {
+  long consumeReading() throws IOException {
     if (!isPatched()) {
       return 0;
     }
-    long nanos = read(reading, Long.BYTES).getLong();
-    write(reading, 0);
+    long nanos = read(readingAddress, Long.BYTES).getLong();
+    write(readingAddress, 0);
     return nanos;
   }
 
   /** Verifies that there is room for the code, and that the kernel allows writing there. */
   void requirePatchable() throws IOException {
-    byte[] unused = new byte[ClockShiftCode.BYTES];
+    byte[] zeros = new byte[ClockShiftCode.BYTES];
     ByteBuffer header = read(vdso.start(), SECTION_BYTES);
     if (header.getInt(0) != ELF_MAGIC || header.getShort(18) != ELF_X86_64) {
       throw new IOException("it is no program for x86-64");
     }
-    if (!Arrays.equals(bytes(code, unused.length), unused)) {
+    if (!Arrays.equals(bytes(codeAddress, zeros.length), zeros)) {
       throw new IOException("the vDSO of this kernel has no room for more code");
     }
-    write(code, unused);
+    write(codeAddress, zeros);
   }
 
   /**
-   * The process goes on meanwhile, since stopping it would get in the way of a pause fault. So the
-   * code is complete before anything jumps to it, and each jump is one aligned write of 8 bytes.
+   * Patches the vDSO while the process keeps running, since stopping it would interfere with a
+   * pause fault. So the code is complete before anything jumps to it, and each jump is one aligned
+   * write of 8 bytes.
    */
   private void patch() throws IOException {
     requirePatchable();
     Map<String, Long> symbols = symbols();
-    ClockShiftCode shift = new ClockShiftCode(code, reading);
-    write(code, shift.bytes());
+    ClockShiftCode shift = new ClockShiftCode(codeAddress, readingAddress);
+    write(codeAddress, shift.bytes());
     for (Map.Entry<String, Long> replacement : shift.functions().entrySet()) {
       Long function = symbols.get(replacement.getKey());
       if (function != null) {
@@ -111,7 +117,9 @@ final class ProcessVdso implements AutoCloseable {
     }
   }
 
-  /** The addresses of its functions by name; the numbers are positions of fields in ELF. */
+  /**
+   * The addresses of the vDSO's functions, by name. The numeric literals are offsets of ELF fields.
+   */
   private Map<String, Long> symbols() throws IOException {
     byte[] image = bytes(vdso.start(), Math.toIntExact(vdso.end() - vdso.start()));
     ByteBuffer elf = ByteBuffer.wrap(image).order(ByteOrder.LITTLE_ENDIAN);
@@ -120,7 +128,7 @@ final class ProcessVdso implements AutoCloseable {
     Map<String, Long> symbols = new HashMap<>();
     for (int number = 0; number < elf.getShort(60); number++) {
       int section = sections + number * SECTION_BYTES;
-      if (elf.getInt(section + 4) == SECTION_OF_SYMBOLS) {
+      if (elf.getInt(section + 4) == SHT_DYNSYM) {
         int names = elf.getInt(sections + elf.getInt(section + 40) * SECTION_BYTES + 24);
         int first = elf.getInt(section + 24);
         for (int at = first; at < first + elf.getInt(section + 32); at += SYMBOL_BYTES) {
@@ -151,8 +159,8 @@ final class ProcessVdso implements AutoCloseable {
   }
 
   /**
-   * The memory of a process that has ended takes no bytes, and the file's own write would try
-   * forever.
+   * Writes through the channel: the memory of an exited process accepts no bytes, and {@code
+   * RandomAccessFile.write} would retry forever.
    */
   private void write(long address, byte[] bytes) throws IOException {
     if (memory.getChannel().write(ByteBuffer.wrap(bytes), address) < bytes.length) {

@@ -30,16 +30,16 @@ public final class ServerClocks implements NodeClock {
   public static final String LAUNCHER = "launch.sh";
 
   /** The script that prints the clocks of a process that {@link #LAUNCHER} has started. */
-  public static final String CLOCKS = "clocks.sh";
+  public static final String PRINT_CLOCKS_SCRIPT = "clocks.sh";
 
-  private static final String FILE = "clock";
+  private static final String CLOCK_FILE = "clock";
 
   /**
    * Starts a program with libfaketime: its timers follow the true monotonic clock if the wall clock
    * jumps, but the changed clock if the rate is changed. Otherwise timers never expire, or expire
    * at once.
    */
-  private static final String LAUNCH =
+  private static final String INLINE_LAUNCH_SCRIPT =
       """
       export LD_PRELOAD="$(ls /usr/lib/*/faketime/libfaketimeMT.so.1)" \
       FAKETIME_TIMESTAMP_FILE=%1$s FAKETIME_NO_CACHE=1
@@ -50,26 +50,26 @@ public final class ServerClocks implements NodeClock {
       esac
       exec "$@"
       """
-          .formatted(FOLDER + "/" + FILE);
+          .formatted(FOLDER + "/" + CLOCK_FILE);
 
   /** Responses of a busy machine may be this late, which distorts the measured offset. */
   private static final long TOLERANCE_MILLIS = 100;
 
   private static final double RATE_TOLERANCE = 0.1;
   private static final long PROBE_MILLIS = 200;
-  private static final int TRIES = 5;
+  private static final int MEASUREMENT_ATTEMPTS = 5;
 
   /**
    * How many timers to try: a broken clock breaks all of them, whereas on a busy machine at least
    * one expires in time.
    */
-  private static final int WAITS = 20;
+  private static final int TIMER_ATTEMPTS = 20;
 
-  private static final Duration ANSWERING_LIMIT = Duration.ofSeconds(30);
+  private static final Duration RESTART_TIMEOUT = Duration.ofSeconds(30);
 
   private final HostNode node;
   private final ClockProbe probe;
-  private boolean rated;
+  private boolean hasChangedRate;
   private Optional<PeriodicShift> strobe = Optional.empty();
 
   public ServerClocks(HostNode node, ClockProbe probe) {
@@ -78,16 +78,16 @@ public final class ServerClocks implements NodeClock {
   }
 
   /** Wraps the command of a server so that its clocks can be set. */
-  public static List<String> launching(List<String> command) {
-    List<String> words = new ArrayList<>(List.of("/bin/bash", "-c", LAUNCH, "minos"));
+  public static List<String> withFaketime(List<String> command) {
+    List<String> words = new ArrayList<>(List.of("/bin/bash", "-c", INLINE_LAUNCH_SCRIPT, "minos"));
     words.addAll(command);
     return words;
   }
 
   /** Resets the clocks of a node that is down, for its next start. */
-  public static void rightForNextStart(HostNode node) throws FaultNotInjected {
+  public static void resetForNextStart(HostNode node) throws FaultNotInjected {
     if (node.state() == Node.State.GONE) {
-      node.host().put(FOLDER, FILE, "+0\n");
+      node.host().writeFile(FOLDER, CLOCK_FILE, "+0\n");
     }
   }
 
@@ -98,33 +98,34 @@ public final class ServerClocks implements NodeClock {
     return switch (setting) {
       case ClockSetting.Right() -> {
         jump(0);
-        yield verified(0);
+        yield verifyOffset(0);
       }
       case ClockSetting.Jump(long millis) -> {
         jump(millis);
-        yield verified(millis);
+        yield verifyOffset(millis);
       }
       case ClockSetting.Strobe wanted -> {
         jump(wanted.millis());
-        Evidence seen = verified(wanted.millis());
+        Evidence evidence = verifyOffset(wanted.millis());
         strobe =
-            Optional.of(new PeriodicShift(wanted.periodMillis(), 0, wanted.millis(), this::show));
+            Optional.of(
+                new PeriodicShift(wanted.periodMillis(), 0, wanted.millis(), this::writeOffset));
         yield Evidence.of(
             "%s, and back to the right time, every %d ms"
-                .formatted(seen.observations().getFirst(), wanted.periodMillis()));
+                .formatted(evidence.observations().getFirst(), wanted.periodMillis()));
       }
       case ClockSetting.Rate(double factor) -> {
-        rated = true;
+        hasChangedRate = true;
         restart(String.format(Locale.ROOT, "+0 x%.3f", factor));
-        yield verifiedRate(factor);
+        yield verifyRate(factor);
       }
     };
   }
 
   /** Verifies that the clocks of the node are right and its timers accurate. */
   public Evidence selfTest() throws FaultNotInjected {
-    probe.requireEffect(() -> show(0));
-    return verified(0);
+    probe.requireEffect(() -> writeOffset(0));
+    return verifyOffset(0);
   }
 
   /**
@@ -132,11 +133,11 @@ public final class ServerClocks implements NodeClock {
    * cannot jump then.
    */
   private void jump(long millis) throws FaultNotInjected {
-    if (rated) {
+    if (hasChangedRate) {
       restart(offset(millis));
-      rated = false;
+      hasChangedRate = false;
     } else {
-      show(millis);
+      writeOffset(millis);
     }
   }
 
@@ -144,9 +145,9 @@ public final class ServerClocks implements NodeClock {
     return String.format(Locale.ROOT, "%+.3f", millis / 1000.0);
   }
 
-  private void show(long millis) throws FaultNotInjected {
+  private void writeOffset(long millis) throws FaultNotInjected {
     String text = offset(millis);
-    String file = FOLDER + "/" + FILE;
+    String file = FOLDER + "/" + CLOCK_FILE;
     CommandResult written =
         node.host().run("echo '" + text + "' > " + file + ".new && mv " + file + ".new " + file);
     if (!written.succeeded()) {
@@ -159,9 +160,9 @@ public final class ServerClocks implements NodeClock {
     if (node.state() != Node.State.GONE) {
       node.kill();
     }
-    node.host().put(FOLDER, FILE, text + "\n");
+    node.host().writeFile(FOLDER, CLOCK_FILE, text + "\n");
     node.start();
-    if (!Polling.until(ANSWERING_LIMIT, this::answers)) {
+    if (!Polling.until(RESTART_TIMEOUT, this::answers)) {
       throw new FaultNotInjected(node.name() + " does not respond since its clock was set");
     }
   }
@@ -181,37 +182,38 @@ public final class ServerClocks implements NodeClock {
   }
 
   /** Verifies the clocks, and retries because a late response distorts the measurement. */
-  private Evidence verified(long millis) throws FaultNotInjected {
+  private Evidence verifyOffset(long millis) throws FaultNotInjected {
     long offset = offsetMillis();
-    for (int i = 1; i < TRIES && Math.abs(offset - millis) > TOLERANCE_MILLIS; i++) {
+    for (int i = 1; i < MEASUREMENT_ATTEMPTS && Math.abs(offset - millis) > TOLERANCE_MILLIS; i++) {
       offset = offsetMillis();
     }
     if (Math.abs(offset - millis) > TOLERANCE_MILLIS) {
       throw new FaultNotInjected(
           "%s has a clock offset of %+d ms, not %+d ms".formatted(node.name(), offset, millis));
     }
-    requireWaits(1);
+    requireAccurateTimers(1);
     return Evidence.of("%s: wall clock %+d ms, as read from inside".formatted(node.name(), offset));
   }
 
-  private void requireWaits(double rate) throws FaultNotInjected {
-    double wanted = PROBE_MILLIS / rate;
-    double least = Double.MAX_VALUE;
-    for (int i = 0; i < WAITS; i++) {
+  private void requireAccurateTimers(double rate) throws FaultNotInjected {
+    double expectedMillis = PROBE_MILLIS / rate;
+    double shortestMillis = Double.MAX_VALUE;
+    for (int i = 0; i < TIMER_ATTEMPTS; i++) {
       double waited = probe.read(PROBE_MILLIS).waitedMillis();
-      least = Math.min(least, waited);
-      if (waited >= wanted * (1 - RATE_TOLERANCE) && waited <= wanted + TOLERANCE_MILLIS) {
+      shortestMillis = Math.min(shortestMillis, waited);
+      if (waited >= expectedMillis * (1 - RATE_TOLERANCE)
+          && waited <= expectedMillis + TOLERANCE_MILLIS) {
         return;
       }
     }
     throw new FaultNotInjected(
         "%s: this clock would break the node's timers: one of %d ms fires after %.0f, not %.0f ms"
-            .formatted(node.name(), PROBE_MILLIS, least, wanted));
+            .formatted(node.name(), PROBE_MILLIS, shortestMillis, expectedMillis));
   }
 
-  private Evidence verifiedRate(double factor) throws FaultNotInjected {
+  private Evidence verifyRate(double factor) throws FaultNotInjected {
     double rate = probe.read(PROBE_MILLIS).rate();
-    for (int i = 1; i < TRIES && Math.abs(rate / factor - 1) > RATE_TOLERANCE; i++) {
+    for (int i = 1; i < MEASUREMENT_ATTEMPTS && Math.abs(rate / factor - 1) > RATE_TOLERANCE; i++) {
       rate = probe.read(PROBE_MILLIS).rate();
     }
     if (Math.abs(rate / factor - 1) > RATE_TOLERANCE) {
@@ -219,7 +221,7 @@ public final class ServerClocks implements NodeClock {
           "%s: its clock runs at %.2f times the normal rate, not %.2f"
               .formatted(node.name(), rate, factor));
     }
-    requireWaits(factor);
+    requireAccurateTimers(factor);
     return Evidence.of(
         "%s: restarted; monotonic clock at %.2f times the normal rate, as read from inside"
             .formatted(node.name(), rate));

@@ -23,14 +23,14 @@ import minos.time.WallClock;
  */
 public final class VdsoClock implements NodeClock {
   private static final Duration READ_LIMIT = Duration.ofSeconds(5);
-  private static final Duration SAMPLING = Duration.ofMillis(300);
+  private static final Duration DEADLINE_SAMPLING_TIME = Duration.ofMillis(300);
   private static final long TOLERANCE_MILLIS = 100;
-  private static final long MILLISECOND = 1_000_000;
+  private static final long NANOS_PER_MILLI = 1_000_000;
 
-  /** How often processes that have started during a fault get its offset. */
+  /** How often the offset is reapplied, to reach processes that start during a fault. */
   private static final long RENEWAL_MILLIS = 100;
 
-  private static final String FUTEX = "202";
+  private static final String FUTEX_SYSCALL_NUMBER = "202";
   private static final int FUTEX_CLOCK_REALTIME = 256;
 
   private final String node;
@@ -62,11 +62,16 @@ public final class VdsoClock implements NodeClock {
     }
   }
 
-  /** Verifies that the server reads its clock here, and that a shift does not break its timers. */
+  /**
+   * Verifies that the server reads its clock through the vDSO, and that a shift does not break its
+   * timers.
+   */
   public void selfTest() throws FaultNotInjected {
     shift(0);
-    long unused = nextReading();
-    if (Polling.until(SAMPLING, () -> processes.ids().stream().anyMatch(VdsoClock::hasDeadline))) {
+    long unused = awaitReading();
+    if (Polling.until(
+        DEADLINE_SAMPLING_TIME,
+        () -> processes.ids().stream().anyMatch(VdsoClock::hasWallClockDeadline))) {
       throw new FaultNotInjected(
           node
               + ": a shifted wall clock would break the timers of its server, which the kernel ends"
@@ -74,12 +79,12 @@ public final class VdsoClock implements NodeClock {
     }
   }
 
-  /** Whether a thread waits until a time of the wall clock, as pthread_cond_timedwait does. */
-  private static boolean hasDeadline(long pid) {
+  /** Whether a thread is waiting for a wall-clock deadline, as pthread_cond_timedwait does. */
+  private static boolean hasWallClockDeadline(long pid) {
     try (Stream<Path> threads = Files.list(Path.of("/proc", Long.toString(pid), "task"))) {
       for (Path thread : threads.toList()) {
         String[] call = Files.readString(thread.resolve("syscall")).split(" ", -1);
-        if (call[0].equals(FUTEX)
+        if (call[0].equals(FUTEX_SYSCALL_NUMBER)
             && (Long.parseUnsignedLong(call[2].substring(2), 16) & FUTEX_CLOCK_REALTIME) != 0
             && !call[4].equals("0x0")) {
           return true;
@@ -87,7 +92,7 @@ public final class VdsoClock implements NodeClock {
       }
       return false;
     } catch (IOException | UncheckedIOException e) {
-      return false; // it has ended
+      return false; // the process or thread has ended
     }
   }
 
@@ -99,24 +104,25 @@ public final class VdsoClock implements NodeClock {
       case ClockSetting.Right() ->
           Evidence.of("%s: wall clock set right; processes: %d".formatted(node, shift(0)));
       case ClockSetting.Jump(long millis) -> {
-        String seen = verified(millis);
+        String observation = shiftAndVerify(millis);
         periodic = Optional.of(new PeriodicShift(RENEWAL_MILLIS, millis, millis, this::shift));
-        yield Evidence.of(seen);
+        yield Evidence.of(observation);
       }
       case ClockSetting.Strobe(long millis, long period) -> {
-        String seen = verified(millis);
+        String observation = shiftAndVerify(millis);
         periodic = Optional.of(new PeriodicShift(period, 0, millis, this::shift));
-        yield Evidence.of("%s, and back to the right time, every %d ms".formatted(seen, period));
+        yield Evidence.of(
+            "%s, and back to the right time, every %d ms".formatted(observation, period));
       }
       case ClockSetting.Rate any ->
           throw new FaultNotInjected(node + ": the rate of its clocks cannot be changed");
     };
   }
 
-  private String verified(long millis) throws FaultNotInjected {
+  private String shiftAndVerify(long millis) throws FaultNotInjected {
     shift(millis);
     long from = now();
-    long read = nextReading();
+    long read = awaitReading();
     long to = now();
     if (read - millis < from - TOLERANCE_MILLIS || read - millis > to + TOLERANCE_MILLIS) {
       throw new FaultNotInjected(
@@ -133,10 +139,13 @@ public final class VdsoClock implements NodeClock {
 
   @Override
   public long offsetMillis() throws FaultNotInjected {
-    return isPatched() ? nextReading() - now() : 0;
+    return isPatched() ? awaitReading() - now() : 0;
   }
 
-  /** A server that was restarted without a clock fault has the true time. */
+  /**
+   * Whether any process of the server is patched. A server that was restarted without a clock fault
+   * is not, and has the true time.
+   */
   private boolean isPatched() throws FaultNotInjected {
     for (long pid : processes.ids()) {
       try (ProcessVdso vdso = new ProcessVdso(pid)) {
@@ -144,52 +153,55 @@ public final class VdsoClock implements NodeClock {
           return true;
         }
       } catch (IOException e) {
-        note(e);
+        recordError(e);
       }
     }
     return false;
   }
 
   /** Waits until the server reads its wall clock, and returns what it got, in milliseconds. */
-  private long nextReading() throws FaultNotInjected {
-    long ignored = takeReading();
+  private long awaitReading() throws FaultNotInjected {
+    long ignored = consumeReading();
     AtomicLong nanos = new AtomicLong();
-    if (!Polling.until(READ_LIMIT, () -> nanos.addAndGet(takeReading()) != 0)) {
+    if (!Polling.until(READ_LIMIT, () -> nanos.addAndGet(consumeReading()) != 0)) {
       throw new FaultNotInjected(
           "%s: its server did not read the wall clock within %d s%s"
               .formatted(node, READ_LIMIT.toSeconds(), lastError));
     }
-    return nanos.get() / MILLISECOND;
+    return nanos.get() / NANOS_PER_MILLI;
   }
 
-  private long takeReading() throws FaultNotInjected {
+  private long consumeReading() throws FaultNotInjected {
     long latest = 0;
     for (long pid : processes.ids()) {
       try (ProcessVdso vdso = new ProcessVdso(pid)) {
-        latest = Math.max(latest, vdso.takeReading());
+        latest = Math.max(latest, vdso.consumeReading());
       } catch (IOException e) {
-        note(e);
+        recordError(e);
       }
     }
     return latest;
   }
 
-  /** Returns the number of processes that have this offset now. */
+  /** Applies an offset to all processes of the server, and returns how many were shifted. */
   private int shift(long millis) throws FaultNotInjected {
     int shifted = 0;
     for (long pid : processes.ids()) {
       try (ProcessVdso vdso = new ProcessVdso(pid)) {
-        vdso.shift(millis * MILLISECOND);
+        vdso.shift(millis * NANOS_PER_MILLI);
         shifted++;
       } catch (IOException e) {
-        note(e);
+        recordError(e);
       }
     }
     return shifted;
   }
 
-  /** Processes end at any time, so an error counts only if no other process reads the clock. */
-  private void note(IOException error) {
+  /**
+   * Remembers an error for later messages. Processes may end at any time, so an error matters only
+   * if no other process reads the clock.
+   */
+  private void recordError(IOException error) {
     lastError = "; last error: " + error.getMessage();
   }
 

@@ -17,7 +17,10 @@ import minos.time.Time;
 
 /** Waits until servers that are running serve clients. */
 public record ClusterReadiness(Servers servers, Time time, StartProgress progress) {
-  /** A user who expects a start within a second does not want to wait for minutes. */
+  /**
+   * Caps the extra wait on an overloaded machine, as a multiple of the limit: a user who expects a
+   * start within a second does not want to wait for minutes.
+   */
   private static final int SLOWDOWN_MAX = 5;
 
   /** Waits for something during the start. */
@@ -29,34 +32,35 @@ public record ClusterReadiness(Servers servers, Time time, StartProgress progres
   /**
    * Waits up to a limit, and longer if the machine turns out to be overloaded.
    *
-   * @return how long it has waited in vain, in words; empty if it has not
+   * @return empty on success; after a timeout, a phrase that says how long it waited
    */
-  public static Optional<String> lateness(
+  public static Optional<String> awaitAllowingForLoad(
       Duration limit, Supplier<Optional<MachineLoad>> load, Wait wait) throws ClusterFailed {
     if (wait.atMost(limit)) {
       return Optional.empty();
     }
-    Optional<MachineLoad> heavy = load.get().filter(MachineLoad::isHeavy);
-    Duration more =
-        heavy
-            .map(it -> Collections.min(List.of(it.delay(), limit.multipliedBy(SLOWDOWN_MAX))))
+    Optional<MachineLoad> heavyLoad = load.get().filter(MachineLoad::isHeavy);
+    Duration extraTime =
+        heavyLoad
+            .map(it ->
+                Collections.min(List.of(it.extraStartTime(), limit.multipliedBy(SLOWDOWN_MAX))))
             .orElse(Duration.ZERO);
-    return wait.atMost(more)
+    return wait.atMost(extraTime)
         ? Optional.empty()
         : Optional.of(
             "%d s after the start%s"
                 .formatted(
-                    limit.plus(more).toSeconds(),
-                    heavy.map(it -> " (the machine is overloaded: " + it + ")").orElse("")));
+                    limit.plus(extraTime).toSeconds(),
+                    heavyLoad.map(it -> " (the machine is overloaded: " + it + ")").orElse("")));
   }
 
   void await(StoreAdapter store) throws ClusterFailed {
     store.startServers(this);
-    Optional<String> late =
+    Optional<String> timeoutMessage =
         await("waiting until the nodes serve", store.startLimit(), store::isReady);
-    if (late.isPresent()) {
+    if (timeoutMessage.isPresent()) {
       throw servers.notReady(
-          servers.nodes().getFirst().name(), store.whyNotReady() + ", " + late.get());
+          servers.nodes().getFirst().name(), store.whyNotReady() + ", " + timeoutMessage.get());
     }
     servers.ready(store::restarts);
     try {
@@ -69,17 +73,17 @@ public record ClusterReadiness(Servers servers, Time time, StartProgress progres
   /**
    * Waits for a step of the start; fails at once if a server exits.
    *
-   * @param step for the user, who may have to wait long
+   * @param step describes the step to the user, who may have to wait long
    * @param isDone may block
-   * @return see {@link #lateness}
+   * @return see {@link #awaitAllowingForLoad}
    */
   public Optional<String> await(
       String step, Duration limit, Polling.Condition<ClusterFailed> isDone) throws ClusterFailed {
     progress.at(step, "");
-    return lateness(limit, servers::load, longest -> holdsWithin(longest, isDone));
+    return awaitAllowingForLoad(limit, servers::load, longest -> holdsWithin(longest, isDone));
   }
 
-  /** Runs the event loop meanwhile, on which servers are watched and restarted. */
+  /** Polls a condition, and meanwhile runs the event loop, which watches and restarts servers. */
   private boolean holdsWithin(Duration limit, Polling.Condition<ClusterFailed> isDone)
       throws ClusterFailed {
     AtomicBoolean abandoned = new AtomicBoolean();

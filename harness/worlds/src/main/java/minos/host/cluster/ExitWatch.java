@@ -12,69 +12,76 @@ import minos.time.Time;
  * the store has a supervisor that would.
  */
 final class ExitWatch {
-  private static final long PAUSE_NANOS = 1_000_000_000;
+  private static final long POLL_INTERVAL_NANOS = 1_000_000_000;
 
   /** A server that exits more often is broken, and would only fill its log. */
   private static final int RESTARTS_MAX = 100;
 
   private final List<HostNode> nodes;
   private final Time time;
-  private final Predicate<String> restarts;
+  private final Predicate<String> shouldRestart;
 
   private volatile boolean closed;
-  private volatile boolean extinct;
+  private volatile boolean allGone;
 
   /**
-   * @param restarts the nodes to restart if they have exited
+   * Does not start polling yet.
+   *
+   * @param shouldRestart selects the nodes to restart if they have exited
    */
-  ExitWatch(List<HostNode> nodes, Time time, Predicate<String> restarts) {
+  ExitWatch(List<HostNode> nodes, Time time, Predicate<String> shouldRestart) {
     this.nodes = nodes;
     this.time = time;
-    this.restarts = restarts;
+    this.shouldRestart = shouldRestart;
   }
 
-  /** Looks for the first time in a second, on the event loop. */
-  void begin() {
-    time.after(PAUSE_NANOS, () -> time.offload(this::look, this::looked));
+  /** Schedules the next poll on the event loop, one second from now. */
+  void schedulePoll() {
+    time.after(POLL_INTERVAL_NANOS, () -> time.offload(this::poll, this::onPollResult));
   }
 
-  /** Whether all nodes have exited and stay down; as of the last look, so that it is quick. */
+  /**
+   * Whether all nodes have exited and stay down. Returns the result of the last poll, so that it is
+   * quick.
+   */
   boolean areAllGone() {
-    return extinct;
+    return allGone;
   }
 
   void close() {
     closed = true;
   }
 
-  /** Returns whether all nodes have exited and stay down. */
-  private boolean look() {
+  /**
+   * Restarts exited nodes where allowed, and returns whether all nodes have exited and stay down.
+   */
+  private boolean poll() {
     boolean areGone = true;
     for (HostNode node : nodes) {
-      areGone &= !closed && staysDown(node);
+      areGone &= !closed && checkAndRestart(node);
     }
     return areGone;
   }
 
-  private boolean staysDown(HostNode node) {
+  private boolean checkAndRestart(HostNode node) {
     try {
-      if (!node.hasExited()) {
+      if (!node.hasExitedByItself()) {
         return false;
       }
-      if (!restarts.test(node.name()) || node.failures() >= RESTARTS_MAX) {
+      if (!shouldRestart.test(node.name()) || node.unexpectedExitCount() >= RESTARTS_MAX) {
         return true;
       }
       node.restartIfExited();
     } catch (FaultNotInjected e) {
-      // It has exited again at once, or the engine is busy; the next look tries again.
+      // The server exited again at once, or the engine is busy; the next poll tries again.
     }
     return false;
   }
 
-  private void looked(Attempt<Boolean> answer) {
-    extinct |= answer instanceof Attempt.Succeeded<Boolean>(Boolean areGone) && areGone;
-    if (!closed && !extinct) {
-      begin();
+  private void onPollResult(Attempt<Boolean> answer) {
+    allGone |= answer instanceof Attempt.Succeeded<Boolean>(Boolean areGone) && areGone;
+    if (!closed && !allGone) {
+      schedulePoll();
     }
   }
 }

@@ -33,7 +33,7 @@ public record FileGlob(String text) {
    * The path of the copy of a file, relative to the innermost folder that contains all matching
    * files.
    */
-  public Path collected(Path file) {
+  public Path relativeCopyPath(Path file) {
     return root().equals(file) ? file.getFileName() : root().relativize(file);
   }
 }

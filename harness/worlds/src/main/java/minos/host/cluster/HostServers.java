@@ -39,10 +39,12 @@ public abstract class HostServers<N extends HostNode> implements Servers {
   protected final Time time;
   private final HostNetwork network;
   private final Map<String, ServerClocks> clocks = new TreeMap<>();
-  private volatile Optional<ExitWatch> exits = Optional.empty();
+  private volatile Optional<ExitWatch> exitWatch = Optional.empty();
 
   /**
-   * @param nodes not started yet
+   * Creates the servers and their network.
+   *
+   * @param nodes the nodes, which have not been started yet
    */
   protected HostServers(List<N> nodes, Time time) {
     this.nodes = List.copyOf(nodes);
@@ -52,14 +54,14 @@ public abstract class HostServers<N extends HostNode> implements Servers {
 
   @Override
   public void start(List<String> names, StartProgress progress) throws ClusterFailed {
-    AtomicInteger up = new AtomicInteger();
+    AtomicInteger startedCount = new AtomicInteger();
     try {
       ParallelTasks.forEach(
           names,
           FaultNotInjected.class,
           name -> {
             node(name).startFirst();
-            progress.at("starting nodes", up.incrementAndGet() + " of " + names.size());
+            progress.at("starting nodes", startedCount.incrementAndGet() + " of " + names.size());
           });
     } catch (FaultNotInjected e) {
       throw new ClusterFailed(String.valueOf(e.getMessage()), e);
@@ -68,9 +70,9 @@ public abstract class HostServers<N extends HostNode> implements Servers {
 
   /** Enables the clock faults of a node that starts with libfaketime. */
   protected void useClocks(HostNode node, ClockProbe probe) {
-    ServerClocks settable = new ServerClocks(node, probe);
-    clocks.put(node.name(), settable);
-    node.use(settable);
+    ServerClocks serverClocks = new ServerClocks(node, probe);
+    clocks.put(node.name(), serverClocks);
+    node.use(serverClocks);
   }
 
   @Override
@@ -98,15 +100,15 @@ public abstract class HostServers<N extends HostNode> implements Servers {
 
   @Override
   public boolean keepsClientsFrom(String node) {
-    return network.keepsClientsFrom(node);
+    return network.isCutFromClients(node);
   }
 
   @Override
   public void requireRunning() throws ClusterFailed {
     try {
-      Optional<String> fallen = fallen();
-      if (fallen.isPresent()) {
-        throw new ClusterFailed("a node exited during the start: " + fallen.get());
+      Optional<String> exitDescription = fallen();
+      if (exitDescription.isPresent()) {
+        throw new ClusterFailed("a node exited during the start: " + exitDescription.get());
       }
     } catch (FaultNotInjected e) {
       throw new ClusterFailed(String.valueOf(e.getMessage()), e);
@@ -116,13 +118,13 @@ public abstract class HostServers<N extends HostNode> implements Servers {
   @Override
   public void ready(Predicate<String> restarts) {
     nodes.forEach(node -> node.ownDisk().ifPresent(LoopDiskSaboteur::beginCounting));
-    exits = Optional.of(new ExitWatch(List.copyOf(nodes), time, restarts));
-    exits.get().begin();
+    exitWatch = Optional.of(new ExitWatch(List.copyOf(nodes), time, restarts));
+    exitWatch.get().schedulePoll();
   }
 
   @Override
   public boolean isExtinct() {
-    return exits.filter(ExitWatch::areAllGone).isPresent();
+    return exitWatch.filter(ExitWatch::areAllGone).isPresent();
   }
 
   @Override
@@ -131,10 +133,10 @@ public abstract class HostServers<N extends HostNode> implements Servers {
     Map<Capability, String> lacks = new EnumMap<>(Capability.class);
     try {
       proveClocks(chosen);
-    } catch (FaultNotInjected withoutLibrary) {
-      lacks.put(Capability.CLOCK_RATE, String.valueOf(withoutLibrary.getMessage()));
+    } catch (FaultNotInjected faketimeFailure) {
+      lacks.put(Capability.CLOCK_RATE, String.valueOf(faketimeFailure.getMessage()));
       try {
-        ParallelTasks.each(chosen, FaultNotInjected.class, HostServers::useVdsoClock);
+        ParallelTasks.map(chosen, FaultNotInjected.class, HostServers::useVdsoClock);
       } catch (FaultNotInjected e) {
         lacks.put(Capability.CLOCK_WALL, String.valueOf(e.getMessage()));
       }
@@ -162,8 +164,7 @@ public abstract class HostServers<N extends HostNode> implements Servers {
     for (HostNode node : chosen) {
       NodeClock unused = node.clock(); // fails for a node without settable clocks
     }
-    ParallelTasks.each(
-        List.copyOf(clocks.values()), FaultNotInjected.class, ServerClocks::selfTest);
+    ParallelTasks.map(List.copyOf(clocks.values()), FaultNotInjected.class, ServerClocks::selfTest);
   }
 
   @Override
@@ -176,10 +177,10 @@ public abstract class HostServers<N extends HostNode> implements Servers {
     List<ServerExit> deaths = new ArrayList<>();
     for (HostNode node : nodes) {
       try {
-        node.death().ifPresent(deaths::add);
+        node.firstUnexpectedExit().ifPresent(deaths::add);
       } catch (FaultNotInjected e) {
         deaths.add(
-            ServerExit.described(
+            ServerExit.fromSentence(
                 node.name() + " does not report whether it is running: " + e.getMessage()));
       }
     }
@@ -188,7 +189,7 @@ public abstract class HostServers<N extends HostNode> implements Servers {
 
   /** Finds out what a kill leaves on the disk of every node. */
   public void learnDisks() throws FaultNotInjected {
-    ParallelTasks.each(nodes, FaultNotInjected.class, HostNode::learnDisk);
+    ParallelTasks.map(nodes, FaultNotInjected.class, HostNode::queryDiskKind);
   }
 
   /**
@@ -196,8 +197,8 @@ public abstract class HostServers<N extends HostNode> implements Servers {
    */
   public Optional<String> fallen() throws FaultNotInjected {
     for (HostNode node : nodes) {
-      if (node.hasExited()) {
-        return Optional.of(node.howItEnded());
+      if (node.hasExitedByItself()) {
+        return Optional.of(node.describeExit());
       }
     }
     return Optional.empty();
@@ -221,13 +222,13 @@ public abstract class HostServers<N extends HostNode> implements Servers {
     try {
       return MachineLoad.parse(node.host().run(MachineLoad.SCRIPT).output());
     } catch (FaultNotInjected e) {
-      return Optional.empty(); // the next node reports the same
+      return Optional.empty(); // the next node reports the same load
     }
   }
 
-  /** Restarts no more servers; a world then removes them. */
+  /** Stops restarting servers; the world's subclass then removes them. */
   @Override
   public void close() {
-    exits.ifPresent(ExitWatch::close);
+    exitWatch.ifPresent(ExitWatch::close);
   }
 }

@@ -6,9 +6,10 @@ import java.util.SortedMap;
 import java.util.stream.Collectors;
 
 /**
- * The ports on which a server really listens.
+ * The ports on which a server actually listens.
  *
- * @param addresses by port, such as {@code 127.0.0.1}, or {@link #ANY} for all
+ * @param addresses the bound addresses of each port, such as {@code 127.0.0.1}, or {@link #ANY} for
+ *     all
  */
 public record ListeningPorts(SortedMap<Integer, Set<String>> addresses) {
   static final String ANY = "0.0.0.0";

@@ -35,7 +35,7 @@ public class ServerCluster implements Cluster {
   /**
    * Waits until the servers are ready; removes them if that fails.
    *
-   * @param adapter is called at once, when they may not serve yet
+   * @param adapter creates the adapter; called at once, possibly before the servers serve
    */
   public ServerCluster(
       Servers servers, Supplier<? extends StoreAdapter> adapter, Time time, StartProgress progress)
@@ -62,7 +62,7 @@ public class ServerCluster implements Cluster {
 
   @Override
   public Roles roles() {
-    return store.roles().orAlike(nodes().stream().map(Node::name).toList());
+    return store.roles().orSingleRole(nodes().stream().map(Node::name).toList());
   }
 
   @Override

@@ -18,16 +18,16 @@ import java.util.concurrent.ConcurrentHashMap;
  * The address, ports and data folder of one server.
  *
  * @param number from 1, in the order of the nodes
- * @param address loopback address, a different one for each server if the operating system allows
- *     that
- * @param ip the same as a number, if it is a name
- * @param data its data folder, initially empty; kept over restarts
- * @param ports ports on which it listens, by name; unique to this node
- * @param links ports of this address and of 127.0.0.1 through which other nodes reach these ports,
- *     by way of Minos
- * @param optional names of the ports on which it need not listen
- * @param localPorts names of the ports on which it listens only at 127.0.0.1; known once it has
- *     started
+ * @param address the server's address; on this machine a loopback address, different for each
+ *     server if the operating system allows that
+ * @param ip the numeric form of the address, which may be a host name
+ * @param data the data folder, initially empty; kept across restarts
+ * @param ports the ports on which the server listens, by name; unique to this node
+ * @param links the ports, on this address and on 127.0.0.1, through which Minos relays other nodes
+ *     to the server's ports
+ * @param optionalPorts the names of the ports on which the server need not listen
+ * @param localhostOnlyPorts the names of the ports on which it listens only at 127.0.0.1; known
+ *     once it has started
  */
 public record ServerLocation(
     String node,
@@ -37,10 +37,10 @@ public record ServerLocation(
     Path data,
     Map<String, Integer> ports,
     Map<String, Integer> links,
-    Set<String> optional,
-    Set<String> localPorts) {
+    Set<String> optionalPorts,
+    Set<String> localhostOnlyPorts) {
   public static final String LOCALHOST = "127.0.0.1";
-  private static final Duration PATIENCE = Duration.ofMillis(500);
+  private static final Duration CONNECT_TIMEOUT = Duration.ofMillis(500);
 
   public ServerLocation(
       String node,
@@ -49,7 +49,7 @@ public record ServerLocation(
       Path data,
       Map<String, Integer> ports,
       Map<String, Integer> links,
-      Set<String> optional) {
+      Set<String> optionalPorts) {
     this(
         node,
         number,
@@ -58,37 +58,37 @@ public record ServerLocation(
         data,
         ports,
         links,
-        optional,
+        optionalPorts,
         ConcurrentHashMap.newKeySet());
   }
 
   public ServerLocation withIp(String other) {
     return new ServerLocation(
-        node, number, address, other, data, ports, links, optional, localPorts);
+        node, number, address, other, data, ports, links, optionalPorts, localhostOnlyPorts);
   }
 
   /**
-   * The address at which clients on this machine reach some of its ports. Many servers listen only
-   * on 127.0.0.1, whatever address they are given.
+   * The address at which clients on this machine reach the given ports. Many servers listen only on
+   * 127.0.0.1, whatever address they are given.
    *
-   * @param names of the ports
+   * @param names the names of the ports
    */
-  public String reachedAt(Collection<String> names) {
-    return names.stream().anyMatch(localPorts::contains) ? LOCALHOST : address;
+  public String addressFor(Collection<String> names) {
+    return names.stream().anyMatch(localhostOnlyPorts::contains) ? LOCALHOST : address;
   }
 
   /** Remembers where the server listens after a start, since its next version may differ. */
-  public void started(ListeningPorts listening) {
+  public void recordListeningPorts(ListeningPorts listening) {
     ports.forEach((name, port) -> {
       boolean isLocal = listening.accepts(LOCALHOST, port) && !listening.accepts(address, port);
-      boolean unused = isLocal ? localPorts.add(name) : localPorts.remove(name);
+      boolean unused = isLocal ? localhostOnlyPorts.add(name) : localhostOnlyPorts.remove(name);
     });
   }
 
   /** The required ports on which the server does not listen yet. */
   public List<String> silentPorts() {
     return ports.entrySet().stream()
-        .filter(port -> !optional.contains(port.getKey()) && !isOpen(port.getValue(), false))
+        .filter(port -> !optionalPorts.contains(port.getKey()) && !isOpen(port.getValue(), false))
         .map(port -> port.getKey() + " (" + port.getValue() + ")")
         .toList();
   }
@@ -101,14 +101,16 @@ public record ServerLocation(
    */
   public List<String> openPorts(Set<String> atOwnAddress) {
     return ports.entrySet().stream()
-        .filter(port -> !optional.contains(port.getKey()))
+        .filter(port -> !optionalPorts.contains(port.getKey()))
         .filter(port -> isOpen(port.getValue(), atOwnAddress.contains(port.getKey())))
         .map(Map.Entry::getKey)
         .toList();
   }
 
   /**
-   * @param atOwnAddress whether 127.0.0.1 does not count
+   * Whether a port accepts connections.
+   *
+   * @param atOwnAddress whether to try only the server's own address, and not 127.0.0.1
    */
   private boolean isOpen(int port, boolean atOwnAddress) {
     try {
@@ -122,31 +124,33 @@ public record ServerLocation(
   /**
    * Connects to a port of the server, even if it listens on 127.0.0.1 only.
    *
-   * @param from the caller's address, by which some stores know their peers; 127.0.0.1 for any
+   * @param sourceAddress the source address, by which some stores identify their peers; 127.0.0.1
+   *     for any
    */
-  public Socket connect(String from, int port) throws IOException {
+  public Socket connect(String sourceAddress, int port) throws IOException {
     try {
-      return connect(from, address, port);
+      return connect(sourceAddress, address, port);
     } catch (IOException e) {
       // Only a server behind the relay may have ignored the address that it was given.
       if (address.startsWith("127.")
           && !links.equals(ports)
           && !(e instanceof SocketTimeoutException)) {
-        return connect(from, LOCALHOST, port);
+        return connect(sourceAddress, LOCALHOST, port);
       }
       throw e;
     }
   }
 
-  private static Socket connect(String from, String host, int port) throws IOException {
+  private static Socket connect(String sourceAddress, String host, int port) throws IOException {
     Socket socket = new Socket();
     try {
       socket.setTcpNoDelay(true);
-      if (!from.equals(LOCALHOST)) {
-        socket.bind(new InetSocketAddress(from, 0));
+      if (!sourceAddress.equals(LOCALHOST)) {
+        socket.bind(new InetSocketAddress(sourceAddress, 0));
       }
       socket.connect(
-          new InetSocketAddress(InetAddress.getByName(host), port), (int) PATIENCE.toMillis());
+          new InetSocketAddress(InetAddress.getByName(host), port),
+          (int) CONNECT_TIMEOUT.toMillis());
       return socket;
     } catch (IOException e) {
       socket.close();
@@ -161,13 +165,14 @@ public record ServerLocation(
 
   /** The same server, as this machine reaches it. */
   public <E extends Exception> ServerLocation reachedBy(Route<E> route) throws E {
-    Map<String, Integer> reached = new LinkedHashMap<>();
+    Map<String, Integer> externalPorts = new LinkedHashMap<>();
     String host = address;
     for (Map.Entry<String, Integer> port : ports.entrySet()) {
       InetSocketAddress target = route.to(node, port.getValue());
-      reached.put(port.getKey(), target.getPort());
+      externalPorts.put(port.getKey(), target.getPort());
       host = target.getAddress().getHostAddress();
     }
-    return new ServerLocation(node, number, host, data, reached, reached, optional);
+    return new ServerLocation(
+        node, number, host, data, externalPorts, externalPorts, optionalPorts);
   }
 }

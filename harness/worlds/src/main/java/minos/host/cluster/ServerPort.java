@@ -8,14 +8,17 @@ import java.util.OptionalInt;
  * A port on which servers listen.
  *
  * @param optional whether some servers never listen on it, or only later
- * @param number fixed port number; if empty, Minos chooses a free one
- * @param base an earlier port, or {@link #OF_NODE}, to which the number is added; empty for none
- * @param byNode fixed numbers that follow no rule, for the first nodes; empty for none
+ * @param number the fixed port number, or the offset from the base; if empty, Minos chooses a free
+ *     port
+ * @param base the name of an earlier port, or {@link #NODE_NUMBER_BASE}, to which the number is
+ *     added; empty for none
+ * @param numbersByNode explicit port numbers for the first nodes, if they follow no rule; otherwise
+ *     empty
  */
 public record ServerPort(
-    String name, boolean optional, OptionalInt number, String base, List<Integer> byNode) {
-  /** The base of a port that a server derives from its own number. */
-  public static final String OF_NODE = "number";
+    String name, boolean optional, OptionalInt number, String base, List<Integer> numbersByNode) {
+  /** The base of a port that is derived from the node's number. */
+  public static final String NODE_NUMBER_BASE = "number";
 
   public ServerPort(String name, boolean optional, OptionalInt number, String base) {
     this(name, optional, number, base, List.of());
@@ -31,15 +34,15 @@ public record ServerPort(
   }
 
   /**
-   * Its number at a node; empty if Minos may choose it.
+   * The port's number on a node; empty if Minos may choose it.
    *
-   * @param earlier the numbers of the node's ports before this one
+   * @param earlier the numbers of the node's earlier ports, by name
    */
   public OptionalInt numberAt(int node, Map<String, Integer> earlier) {
-    if (node <= byNode.size()) {
-      return OptionalInt.of(byNode.get(node - 1));
+    if (node <= numbersByNode.size()) {
+      return OptionalInt.of(numbersByNode.get(node - 1));
     }
-    int from = base.equals(OF_NODE) ? node : earlier.getOrDefault(base, 0);
-    return number.stream().map(offset -> from + offset).findFirst();
+    int baseNumber = base.equals(NODE_NUMBER_BASE) ? node : earlier.getOrDefault(base, 0);
+    return number.stream().map(offset -> baseNumber + offset).findFirst();
   }
 }

@@ -43,8 +43,8 @@ public interface Servers extends ServerHealth, AutoCloseable {
   /**
    * The required ports on which a server does not listen yet.
    *
-   * @param inside as other servers reach it
-   * @param fromHere as this machine reaches it
+   * @param inside the server as other servers reach it
+   * @param fromHere the server as this machine reaches it
    */
   default List<String> silentPorts(ServerLocation inside, ServerLocation fromHere) {
     return fromHere.silentPorts();
@@ -67,11 +67,13 @@ public interface Servers extends ServerHealth, AutoCloseable {
   }
 
   /**
-   * @throws ClusterFailed with its last output, if a server has ended during the start
+   * Checks that no server has exited during the start.
+   *
+   * @throws ClusterFailed with the last output of a server that has exited
    */
   void requireRunning() throws ClusterFailed;
 
-  /** The error of a server that runs but is not ready, with what its output shows. */
+  /** Creates the error for a server that runs but is not ready, including its last output. */
   default ClusterFailed notReady(String node, String why) {
     return new ClusterFailed(why + "; last output of " + node + ": " + node(node).lastWords());
   }

@@ -24,7 +24,7 @@ public interface StoreAdapter
     return false;
   }
 
-  /** The same for one node. */
+  /** Whether a supervisor of the store restarts this node if it exits. */
   default boolean restarts(String node) {
     return restarts();
   }
@@ -50,7 +50,7 @@ public interface StoreAdapter
     return "all nodes are running, but none has become leader, or none responds";
   }
 
-  /** How long the start may take until it is ready. */
+  /** How long the cluster may take to become ready. */
   default Duration startLimit() {
     return Duration.ofSeconds(30);
   }

@@ -1,6 +1,6 @@
 /**
- * Joins the {@link minos.host.cluster.Servers} of any world and the {@link
- * minos.host.cluster.StoreAdapter} of any store to a cluster. Read {@link
+ * Combines the {@link minos.host.cluster.Servers} of any world and the {@link
+ * minos.host.cluster.StoreAdapter} of any store into a cluster. Read {@link
  * minos.host.cluster.ServerCluster} first.
  */
 @NullMarked

@@ -13,8 +13,10 @@ import minos.cluster.StoredFiles;
 /**
  * The files in all data folders of a node.
  *
- * @param folders on this machine, by the prefix of the names of their files; one has none
- * @param areLoopDisks if so, each access mounts its {@link LoopDisk} while the node is down
+ * @param folders the folders on this machine, keyed by the prefix of their file names; one folder
+ *     has the empty prefix
+ * @param areLoopDisks whether each folder is a {@link LoopDisk}, which every access mounts while
+ *     the node is down
  */
 public record DataFolderFiles(
     SequencedMap<String, Path> folders,
@@ -26,9 +28,11 @@ public record DataFolderFiles(
   }
 
   /**
-   * @param name of a file, or the prefix of a folder
+   * Runs an action in the folder that a name belongs to.
+   *
+   * @param name a file name, or the prefix of a folder
    */
-  private <T> T with(String name, Work<T> work) throws FaultNotInjected {
+  private <T> T inFolderOf(String name, Work<T> work) throws FaultNotInjected {
     String prefix =
         folders.keySet().stream()
             .filter(name::startsWith)
@@ -40,26 +44,29 @@ public record DataFolderFiles(
                 new VolumeFiles(folder, (kind, file) -> layout.test(kind, prefix + file)),
                 name.substring(prefix.length()));
     LoopDisk disk = new LoopDisk(Objects.requireNonNull(folders.get(prefix)));
-    return areLoopDisks && !disk.isMounted() ? disk.whileDown(access) : access.with(disk.folder());
+    return areLoopDisks && !disk.isMounted()
+        ? disk.withTemporaryMount(access)
+        : access.apply(disk.folder());
   }
 
   @Override
   public List<String> list(Kind kind) throws FaultNotInjected {
     List<String> names = new ArrayList<>();
     for (String prefix : folders.keySet()) {
-      with(prefix, (files, none) -> files.list(kind)).forEach(name -> names.add(prefix + name));
+      inFolderOf(prefix, (files, none) -> files.list(kind))
+          .forEach(name -> names.add(prefix + name));
     }
     return names;
   }
 
   @Override
   public byte[] read(String name) throws FaultNotInjected {
-    return with(name, VolumeFiles::read);
+    return inFolderOf(name, VolumeFiles::read);
   }
 
   @Override
   public void write(String name, long position, byte[] bytes) throws FaultNotInjected {
-    with(
+    inFolderOf(
         name,
         (files, file) -> {
           files.write(file, position, bytes);
@@ -69,7 +76,7 @@ public record DataFolderFiles(
 
   @Override
   public void truncate(String name, long size) throws FaultNotInjected {
-    with(
+    inFolderOf(
         name,
         (files, file) -> {
           files.truncate(file, size);
@@ -81,7 +88,7 @@ public record DataFolderFiles(
   public int wipe() throws FaultNotInjected {
     int removed = 0;
     for (String prefix : folders.keySet()) {
-      removed += with(prefix, (files, none) -> files.wipe());
+      removed += inFolderOf(prefix, (files, none) -> files.wipe());
     }
     return removed;
   }

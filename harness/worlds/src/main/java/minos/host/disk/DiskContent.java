@@ -16,15 +16,15 @@ import java.util.zip.CRC32C;
 
 /**
  * Checksums of the files in a folder at one moment, to count how many bytes a server has written
- * there, and how many of them a power loss took. Sizes alone would not do: stores allocate their
- * files in advance, and write into them.
+ * there, and how many of them were lost in a power loss. Sizes alone would not do, since stores
+ * preallocate their files.
  */
 record DiskContent(Map<Path, Checksums> files) {
   static final DiskContent EMPTY = new DiskContent(Map.of());
 
-  private static final int BLOCK = 512;
+  private static final int BLOCK_BYTES = 512;
   private static final int BLOCKS_PER_READ = 256;
-  private static final byte[] ZEROS = new byte[BLOCK];
+  private static final byte[] ZEROS = new byte[BLOCK_BYTES];
 
   /** The checksum of a block that has only zeros, or is beyond the end of its file. */
   private static final int BLANK = 0;
@@ -38,7 +38,7 @@ record DiskContent(Map<Path, Checksums> files) {
     }
 
     long bytes(int block) {
-      return Math.clamp(size - (long) block * BLOCK, 0, BLOCK);
+      return Math.clamp(size - (long) block * BLOCK_BYTES, 0, BLOCK_BYTES);
     }
   }
 
@@ -56,24 +56,24 @@ record DiskContent(Map<Path, Checksums> files) {
           entries.forEach(entry -> add(entry, files));
         }
       } else if (Files.isRegularFile(path, LinkOption.NOFOLLOW_LINKS)
-          && !LoopDisk.isOwnFile(path)) {
+          && !LoopDisk.isMinosFile(path)) {
         files.put(path, read(path));
       }
     } catch (IOException | UncheckedIOException e) {
-      // The server has removed it, or a fault has shut the disk down.
+      // The server has removed the file, or a fault has shut the disk down.
     }
   }
 
   private static Checksums read(Path file) throws IOException {
     IntStream.Builder blocks = IntStream.builder();
-    byte[] buffer = new byte[BLOCK * BLOCKS_PER_READ];
+    byte[] buffer = new byte[BLOCK_BYTES * BLOCKS_PER_READ];
     long size = 0;
     try (InputStream in = Files.newInputStream(file)) {
       int length;
       do {
         length = in.readNBytes(buffer, 0, buffer.length);
-        for (int from = 0; from < length; from += BLOCK) {
-          blocks.add(checksum(buffer, from, Math.min(BLOCK, length - from)));
+        for (int from = 0; from < length; from += BLOCK_BYTES) {
+          blocks.add(checksum(buffer, from, Math.min(BLOCK_BYTES, length - from)));
         }
         size += length;
       } while (length == buffer.length);
@@ -90,7 +90,7 @@ record DiskContent(Map<Path, Checksums> files) {
     return (int) sum.getValue();
   }
 
-  /** The bytes of all blocks that have changed since then. */
+  /** The number of bytes in the non-blank blocks that differ from an earlier reading. */
   long writtenSince(DiskContent start) {
     return sum((path, block) -> {
       Checksums now = file(path);
@@ -101,18 +101,20 @@ record DiskContent(Map<Path, Checksums> files) {
   }
 
   /**
-   * The bytes that are gone later, or are again as at the start. Other differences do not count,
-   * since the server may have overwritten a block between the two readings.
+   * The number of bytes that are missing in a later reading, or have reverted to their content at
+   * the start. Other differences do not count, since the server may have overwritten a block
+   * between the two readings.
    */
   long lostIn(DiskContent later, DiskContent start) {
     return sum((path, block) -> {
       Checksums now = file(path);
-      Checksums left = later.file(path);
-      if (now.at(block) == BLANK || now.at(block) == left.at(block)) {
+      Checksums remaining = later.file(path);
+      if (now.at(block) == BLANK || now.at(block) == remaining.at(block)) {
         return 0;
       }
-      boolean isGone = left.at(block) == BLANK || left.at(block) == start.file(path).at(block);
-      return isGone ? now.bytes(block) : Math.max(0, now.bytes(block) - left.bytes(block));
+      boolean isGone =
+          remaining.at(block) == BLANK || remaining.at(block) == start.file(path).at(block);
+      return isGone ? now.bytes(block) : Math.max(0, now.bytes(block) - remaining.bytes(block));
     });
   }
 

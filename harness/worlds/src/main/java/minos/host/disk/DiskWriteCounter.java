@@ -2,34 +2,40 @@ package minos.host.disk;
 
 import minos.cluster.FaultNotInjected;
 
-/** Counts what a server has written to one of its own disks, and what a power loss took. */
+/**
+ * Counts the bytes that a server has written to one of its own disks, and the bytes lost in a power
+ * loss.
+ */
 final class DiskWriteCounter {
   private final LoopDisk disk;
-  private DiskContent start = DiskContent.EMPTY;
+  private DiskContent baseline = DiskContent.EMPTY;
   private DiskContent latest = DiskContent.EMPTY;
-  private long written;
+  private long writtenBytes;
 
   DiskWriteCounter(LoopDisk disk) {
     this.disk = disk;
   }
 
-  /** Leaves out what is there now: files of the image, and what a server writes when it starts. */
-  void begin() {
-    start = DiskContent.of(disk.folder());
+  /**
+   * Excludes the current content from the count: files of the image, and what a server writes when
+   * it starts.
+   */
+  void recordBaseline() {
+    baseline = DiskContent.of(disk.folder());
   }
 
   /** Reads the disk, which must be mounted. */
-  void count() {
+  void updateCount() {
     latest = DiskContent.of(disk.folder());
-    written = Math.max(written, latest.writtenSince(start));
+    writtenBytes = Math.max(writtenBytes, latest.writtenSince(baseline));
   }
 
-  long written() {
-    return written;
+  long writtenBytes() {
+    return writtenBytes;
   }
 
   /** The bytes that the disk had at the last count and has no longer; its node must be down. */
-  long lost() throws FaultNotInjected {
-    return disk.whileDown(folder -> latest.lostIn(DiskContent.of(folder), start));
+  long measureLostBytes() throws FaultNotInjected {
+    return disk.withTemporaryMount(folder -> latest.lostIn(DiskContent.of(folder), baseline));
   }
 }

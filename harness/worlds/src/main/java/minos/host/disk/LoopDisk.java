@@ -22,25 +22,25 @@ import minos.time.Polling;
  * @param folder mount point
  */
 public record LoopDisk(Path folder) {
-  /** Suffix of the volume that holds its file. */
-  public static final String FILE_VOLUME = "-disk";
+  /** Suffix of the name of the volume that holds the disk image. */
+  public static final String IMAGE_VOLUME_SUFFIX = "-disk";
 
-  private static final Duration LIMIT = Duration.ofSeconds(20);
+  private static final Duration COMMAND_TIMEOUT = Duration.ofSeconds(20);
   private static final String IMAGE = "disk.img";
   private static final String FILLER = ".minos-filler";
   static final String PROBE = ".minos-probe";
-  private static final int BLOCK = 4096;
-  private static final List<String> PROGRAMS =
+  private static final int BLOCK_BYTES = 4096;
+  private static final List<String> REQUIRED_PROGRAMS =
       List.of("losetup", "mkfs.ext4", "debugfs", "fallocate", "perl");
 
   /** Shuts the file system down without flushing its journal: EXT4_IOC_SHUTDOWN, NOLOGFLUSH. */
-  private static final String SHUT_DOWN =
+  private static final String SHUTDOWN_SCRIPT =
       "open(my $disk, '<', $ARGV[0]) or die \"$!\"; my $how = pack('L', 2);"
           + " ioctl($disk, 0x8004587d, $how) or die \"$!\"";
 
   /** Why this machine cannot have such file systems, in one line; empty if it can. */
-  public static Optional<String> obstacle() {
-    return PROGRAMS.stream()
+  public static Optional<String> unsupportedReason() {
+    return REQUIRED_PROGRAMS.stream()
         .filter(program -> LocalProgram.find(program).isEmpty())
         .findFirst()
         .map(program -> "this machine has no program " + program)
@@ -53,43 +53,44 @@ public record LoopDisk(Path folder) {
   /**
    * Creates an empty file system.
    *
-   * @param folder for its file
+   * @param folder the folder for the disk image
    * @return the device to mount
    */
-  public static String make(Path folder, int megabytes) throws ClusterFailed {
+  public static String createFileSystem(Path folder, int megabytes) throws ClusterFailed {
     String image = folder.resolve(IMAGE).toString();
-    ran("truncate", "-s", megabytes + "M", image);
-    ran("mkfs.ext4", "-q", "-m", "0", image);
-    // Some stores start only with an empty folder, which the engine then gives to their user.
-    ran("debugfs", "-w", "-R", "rmdir lost+found", image);
-    return ran("losetup", "--find", "--show", image).strip();
+    runOrFail("truncate", "-s", megabytes + "M", image);
+    runOrFail("mkfs.ext4", "-q", "-m", "0", image);
+    // Some stores start only with an empty folder; the engine then makes the store's user its
+    // owner.
+    runOrFail("debugfs", "-w", "-R", "rmdir lost+found", image);
+    return runOrFail("losetup", "--find", "--show", image).strip();
   }
 
-  /** Whether Minos has put this file on a disk. */
-  static boolean isOwnFile(Path file) {
+  /** Whether this is the filler or the probe file of Minos. */
+  static boolean isMinosFile(Path file) {
     return file.endsWith(FILLER) || file.endsWith(PROBE);
   }
 
-  /** Releases the loop device of the file in a folder, if there is one. */
+  /** Releases the loop device of the disk image in a folder, if there is one. */
   public static void release(Path folder) throws ClusterFailed {
     for (String device : devices(folder)) {
-      ran("losetup", "-d", device);
+      runOrFail("losetup", "-d", device);
     }
   }
 
   private static List<String> devices(Path folder) throws ClusterFailed {
-    return ran("losetup", "-j", folder.resolve(IMAGE).toString())
+    return runOrFail("losetup", "-j", folder.resolve(IMAGE).toString())
         .lines()
         .map(line -> line.substring(0, line.indexOf(':')))
         .toList();
   }
 
-  private static String ran(String... words) throws ClusterFailed {
-    CommandResult result = LocalProgram.of(words).run(LIMIT);
+  private static String runOrFail(String... command) throws ClusterFailed {
+    CommandResult result = LocalProgram.of(command).run(COMMAND_TIMEOUT);
     if (!result.succeeded()) {
       throw new ClusterFailed(
           "cannot prepare the disk of a node: %s: %s"
-              .formatted(String.join(" ", words), result.output().strip()));
+              .formatted(String.join(" ", command), result.output().strip()));
     }
     return result.output();
   }
@@ -97,7 +98,8 @@ public record LoopDisk(Path folder) {
   /** Shuts the file system down: all reads and writes fail until it is mounted again. */
   void shutDown() throws FaultNotInjected {
     requireMounted();
-    CommandResult result = LocalProgram.of("perl", "-e", SHUT_DOWN, folder.toString()).run(LIMIT);
+    CommandResult result =
+        LocalProgram.of("perl", "-e", SHUTDOWN_SCRIPT, folder.toString()).run(COMMAND_TIMEOUT);
     if (!result.succeeded()) {
       throw new FaultNotInjected(folder + " could not be shut down: " + result.output().strip());
     }
@@ -112,12 +114,13 @@ public record LoopDisk(Path folder) {
     requireMounted();
     Path filler = folder.resolve(FILLER);
     try (OutputStream out = Files.newOutputStream(filler)) {
-      long most = Files.getFileStore(folder).getUsableSpace() / BLOCK * BLOCK;
+      long freeBytes = Files.getFileStore(folder).getUsableSpace() / BLOCK_BYTES * BLOCK_BYTES;
       // Some space remains, which is then filled block by block.
       CommandResult ignored =
-          LocalProgram.of("fallocate", "-l", String.valueOf(most), filler.toString()).run(LIMIT);
-      for (long block = 0; block <= most / BLOCK; block++) {
-        out.write(new byte[BLOCK]);
+          LocalProgram.of("fallocate", "-l", String.valueOf(freeBytes), filler.toString())
+              .run(COMMAND_TIMEOUT);
+      for (long block = 0; block <= freeBytes / BLOCK_BYTES; block++) {
+        out.write(new byte[BLOCK_BYTES]);
       }
     } catch (IOException e) {
       return String.valueOf(e.getMessage());
@@ -127,15 +130,15 @@ public record LoopDisk(Path folder) {
 
   /** Accesses the file system while the node is down. */
   interface Access<T> {
-    T with(Path folder) throws FaultNotInjected;
+    T apply(Path folder) throws FaultNotInjected;
   }
 
-  /** Mounts the file system of a node that is down. */
-  <T> T whileDown(Access<T> access) throws FaultNotInjected {
+  /** Mounts the file system of a node that is down, runs the action on it, and unmounts it. */
+  <T> T withTemporaryMount(Access<T> access) throws FaultNotInjected {
     try {
-      ran("mount", device(), folder.toString());
+      runOrFail("mount", device(), folder.toString());
       try {
-        return access.with(folder);
+        return access.apply(folder);
       } finally {
         unmount();
       }
@@ -145,17 +148,18 @@ public record LoopDisk(Path folder) {
   }
 
   /**
-   * Waits while the file system is busy. A program that another thread starts inherits the files
-   * that are open here, and holds them until it is scheduled and closes them. A lazy unmount would
-   * not do: it returns before the changes have reached the disk.
+   * Unmounts the file system, and retries while it is busy. A child process that another thread
+   * starts inherits our open files, and holds them until it is scheduled and closes them. A lazy
+   * unmount is not enough: it returns before the changes have reached the disk.
    */
   private void unmount() throws ClusterFailed {
-    LocalProgram umount = LocalProgram.of("umount", folder.toString()).with("LC_ALL", "C");
+    LocalProgram umount =
+        LocalProgram.of("umount", folder.toString()).withEnvironment("LC_ALL", "C");
     CommandResult[] last = new CommandResult[1];
     Polling.until(
-        LIMIT,
+        COMMAND_TIMEOUT,
         () -> {
-          last[0] = umount.run(LIMIT);
+          last[0] = umount.run(COMMAND_TIMEOUT);
           return last[0].succeeded() || !last[0].output().contains("is busy");
         });
     if (!last[0].succeeded()) {
@@ -173,16 +177,16 @@ public record LoopDisk(Path folder) {
 
   /**
    * Returns the loop device of this disk's file, which is in a volume of its own (see {@link
-   * #FILE_VOLUME}).
+   * #IMAGE_VOLUME_SUFFIX}).
    */
   private String device() throws ClusterFailed {
     Path volume = Objects.requireNonNull(folder.getParent());
-    Path image = volume.resolveSibling(volume.getFileName() + FILE_VOLUME);
+    Path image = volume.resolveSibling(volume.getFileName() + IMAGE_VOLUME_SUFFIX);
     return devices(image.resolve(folder.getFileName())).getFirst();
   }
 
   /** Frees the space that {@link #fill()} has used, if any. */
-  void free() throws FaultNotInjected {
+  void removeFiller() throws FaultNotInjected {
     try {
       boolean ignored = Files.deleteIfExists(folder.resolve(FILLER));
     } catch (IOException e) {
@@ -191,10 +195,10 @@ public record LoopDisk(Path folder) {
   }
 
   /** Tries a small write and returns its error; empty if it succeeds. */
-  Optional<String> objection() throws FaultNotInjected {
+  Optional<String> probeWriteError() throws FaultNotInjected {
     requireMounted();
     try {
-      Files.write(folder.resolve(PROBE), new byte[BLOCK]);
+      Files.write(folder.resolve(PROBE), new byte[BLOCK_BYTES]);
       Files.delete(folder.resolve(PROBE));
       return Optional.empty();
     } catch (IOException e) {

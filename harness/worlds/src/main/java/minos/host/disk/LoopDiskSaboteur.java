@@ -23,15 +23,17 @@ public final class LoopDiskSaboteur implements Saboteur {
   private final String folders;
   private final List<LoopDisk> disks;
   private final List<DiskWriteCounter> counters;
-  private final List<SlowDisk> slow = new ArrayList<>();
+  private final List<SlowDisk> slowDisks = new ArrayList<>();
   private final Map<LoopDisk, UnsyncedTails> tails = new LinkedHashMap<>();
-  private long torn;
+  private long restoredBytes;
   private boolean full;
-  private long failed;
-  private long slowed;
+  private long failureCount;
+  private long slowWriteCount;
 
   /**
-   * @param folders on the Docker host, by their paths in the container
+   * Creates the saboteur of a node.
+   *
+   * @param folders the data folders on the Docker host, keyed by their paths in the container
    */
   public LoopDiskSaboteur(Node node, Map<String, Path> folders) {
     this.node = node;
@@ -63,7 +65,7 @@ public final class LoopDiskSaboteur implements Saboteur {
       disk.fill();
     }
     full = true;
-    failed++;
+    failureCount++;
     return report();
   }
 
@@ -75,11 +77,18 @@ public final class LoopDiskSaboteur implements Saboteur {
 
   @Override
   public synchronized Report report() throws FaultNotInjected {
-    if (!slow.isEmpty() && node.state() == Node.State.RUNNING && slow.getFirst().hasEffect()) {
-      slowed++;
+    if (!slowDisks.isEmpty()
+        && node.state() == Node.State.RUNNING
+        && slowDisks.getFirst().probeSlowness()) {
+      slowWriteCount++;
     }
     return new Report(
-        "real", "", slow.isEmpty() ? 0 : slow.getFirst().millis(), full, slowed, failed);
+        "real",
+        "",
+        slowDisks.isEmpty() ? 0 : slowDisks.getFirst().millis(),
+        full,
+        slowWriteCount,
+        failureCount);
   }
 
   @Override
@@ -88,27 +97,30 @@ public final class LoopDiskSaboteur implements Saboteur {
   }
 
   public synchronized void beginCounting() {
-    counters.forEach(DiskWriteCounter::begin);
+    counters.forEach(DiskWriteCounter::recordBaseline);
   }
 
   /** See {@link Node#diskUse()}. */
-  public synchronized DiskUse use() throws FaultNotInjected {
+  public synchronized DiskUse measureDiskUse() throws FaultNotInjected {
     OptionalLong lost = OptionalLong.empty();
     if (node.state().isGone()) {
       for (DiskWriteCounter counter : counters) {
-        lost = OptionalLong.of(lost.orElse(0) + counter.lost());
+        lost = OptionalLong.of(lost.orElse(0) + counter.measureLostBytes());
       }
     } else {
-      counters.forEach(DiskWriteCounter::count);
+      counters.forEach(DiskWriteCounter::updateCount);
     }
     return new DiskUse(
-        folders, counters.stream().mapToLong(DiskWriteCounter::written).sum(), lost, torn);
+        folders,
+        counters.stream().mapToLong(DiskWriteCounter::writtenBytes).sum(),
+        lost,
+        restoredBytes);
   }
 
-  /** Counts what the disks have, and shuts them down. */
+  /** Updates the write counters, and shuts the disks down. */
   public synchronized void losePower() throws FaultNotInjected {
-    counters.forEach(DiskWriteCounter::count);
-    torn = 0;
+    counters.forEach(DiskWriteCounter::updateCount);
+    restoredBytes = 0;
     shutDown();
   }
 
@@ -119,34 +131,36 @@ public final class LoopDiskSaboteur implements Saboteur {
     }
   }
 
-  /** Gives the files a part of what the power loss has taken; the server must be down. */
+  /**
+   * Restores a part of the bytes that the files lost in the power loss; the server must be down.
+   */
   public synchronized void tear() throws FaultNotInjected {
     for (Map.Entry<LoopDisk, UnsyncedTails> each : tails.entrySet()) {
-      torn += each.getKey().whileDown(each.getValue()::tear);
+      restoredBytes += each.getKey().withTemporaryMount(each.getValue()::tear);
     }
     tails.clear();
   }
 
   /**
-   * Shuts the file systems down. What slows them down ends, too: as long as a process has one open,
-   * the node would be started with the same broken file system again.
+   * Shuts the file systems down, and ends the processes that slow them down. If a process kept a
+   * file system open, the node would restart with the same broken file system.
    */
   private void shutDown() throws FaultNotInjected {
     for (LoopDisk disk : disks) {
       disk.shutDown();
     }
-    for (SlowDisk each : slow) {
-      each.end();
+    for (SlowDisk each : slowDisks) {
+      each.stopProcess();
     }
   }
 
   @Override
   public synchronized Report failForce() throws FaultNotInjected {
     shutDown();
-    if (objection().isEmpty()) {
+    if (probeWriteError().isEmpty()) {
       throw new FaultNotInjected(node.name() + ": its disk still works");
     }
-    failed++;
+    failureCount++;
     return report();
   }
 
@@ -154,15 +168,15 @@ public final class LoopDiskSaboteur implements Saboteur {
   public synchronized Report slowForces(long millis) throws FaultNotInjected {
     endSlowness();
     for (LoopDisk disk : disks) {
-      slow.add(disk.slowDown(millis));
+      slowDisks.add(disk.slowDown(millis));
     }
     return report();
   }
 
   private void endSlowness() throws FaultNotInjected {
-    while (!slow.isEmpty()) {
-      slow.getLast().close();
-      slow.removeLast();
+    while (!slowDisks.isEmpty()) {
+      slowDisks.getLast().close();
+      slowDisks.removeLast();
     }
   }
 
@@ -171,10 +185,10 @@ public final class LoopDiskSaboteur implements Saboteur {
     return true;
   }
 
-  /** The first error of a small write to each disk. */
-  private Optional<String> objection() throws FaultNotInjected {
+  /** Tries a small write to each disk, and returns the first error. */
+  private Optional<String> probeWriteError() throws FaultNotInjected {
     for (LoopDisk disk : disks) {
-      Optional<String> error = disk.objection();
+      Optional<String> error = disk.probeWriteError();
       if (error.isPresent()) {
         return error;
       }
@@ -191,23 +205,24 @@ public final class LoopDiskSaboteur implements Saboteur {
     full = false;
     if (node.state() == Node.State.GONE) {
       for (LoopDisk disk : disks) {
-        disk.whileDown(folder -> {
-          disk.free();
+        disk.withTemporaryMount(folder -> {
+          disk.removeFiller();
           return folder;
         });
       }
       return;
     }
     for (LoopDisk disk : disks) {
-      disk.free();
+      disk.removeFiller();
     }
-    if (objection().isPresent()) {
+    if (probeWriteError().isPresent()) {
       node.kill();
       node.start();
     }
-    Optional<String> still = objection();
-    if (still.isPresent()) {
-      throw new FaultNotInjected(node.name() + ": its disk is still faulty: " + still.get());
+    Optional<String> remainingError = probeWriteError();
+    if (remainingError.isPresent()) {
+      throw new FaultNotInjected(
+          node.name() + ": its disk is still faulty: " + remainingError.get());
     }
   }
 }

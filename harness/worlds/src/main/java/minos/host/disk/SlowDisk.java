@@ -16,9 +16,9 @@ import minos.text.BundledText;
 
 /** Slows down the {@link LoopDisk} of a node for as long as the node's process runs. */
 public final class SlowDisk implements AutoCloseable {
-  private static final Duration LIMIT = Duration.ofSeconds(10);
+  private static final Duration PROCESS_TIMEOUT = Duration.ofSeconds(10);
   private static final String SCRIPT = "slow-disk.pl";
-  private static final Pattern TOOK = Pattern.compile("copied, ([\\d.e-]+) s");
+  private static final Pattern DD_SECONDS = Pattern.compile("copied, ([\\d.e-]+) s");
 
   private final Path folder;
   private final Path probe;
@@ -27,6 +27,8 @@ public final class SlowDisk implements AutoCloseable {
   private boolean hadEffect;
 
   /**
+   * Starts the process that delays writes.
+   *
    * @param folder mount point
    * @param millis how long a write waits on average
    */
@@ -55,16 +57,16 @@ public final class SlowDisk implements AutoCloseable {
    * @throws FaultNotInjected if the process ended without any effect, so that a slow write would
    *     have another reason
    */
-  boolean hasEffect() throws FaultNotInjected {
+  boolean probeSlowness() throws FaultNotInjected {
     if (!process.isAlive() && !hadEffect) {
       throw new FaultNotInjected(folder + " could not be slowed down: " + output());
     }
     CommandResult written =
         LocalProgram.of(
                 "dd", "if=/dev/zero", "of=" + probe, "bs=4096", "count=1", "conv=fsync,notrunc")
-            .with("LC_ALL", "C")
-            .run(LIMIT);
-    Matcher took = TOOK.matcher(written.output());
+            .withEnvironment("LC_ALL", "C")
+            .run(PROCESS_TIMEOUT);
+    Matcher took = DD_SECONDS.matcher(written.output());
     boolean isSlow = took.find() && Double.parseDouble(took.group(1)) * 1000 > millis / 2.0;
     hadEffect |= isSlow;
     return isSlow;
@@ -83,10 +85,10 @@ public final class SlowDisk implements AutoCloseable {
    *
    * @throws FaultNotInjected if it does not end
    */
-  void end() throws FaultNotInjected {
+  void stopProcess() throws FaultNotInjected {
     process.destroy();
     try {
-      if (!process.waitFor(LIMIT.toMillis(), TimeUnit.MILLISECONDS)) {
+      if (!process.waitFor(PROCESS_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)) {
         throw new FaultNotInjected(folder + " is still slowed down by process " + process.pid());
       }
     } catch (InterruptedException e) {
@@ -97,7 +99,7 @@ public final class SlowDisk implements AutoCloseable {
   /** Ends the delay, so that the disk is as fast as before. */
   @Override
   public void close() throws FaultNotInjected {
-    end();
+    stopProcess();
     try {
       Files.deleteIfExists(probe);
     } catch (IOException e) {

@@ -17,31 +17,33 @@ import minos.cluster.StoredFiles;
 import minos.time.WallClock;
 
 /**
- * The files of a disk just before a power loss, to give some of them back a part of what they have
- * lost at their ends. Only bytes that the loss really took return, so a store that syncs before it
+ * A copy of a disk's files from just before a power loss, used to restore a part of their lost
+ * tails. Only bytes that were really lost are restored, so a store that syncs before it
  * acknowledges must survive this.
  */
 record UnsyncedTails(Map<Path, byte[]> files) {
-  private static final int PAGE = 4096;
+  private static final int PAGE_BYTES = 4096;
   private static final long FILE_BYTES_MAX = 128L << 20;
 
   /** The kernel writes older changes to the disk by itself. */
-  private static final Duration UNSYNCED_MAX = Duration.ofSeconds(40);
+  private static final Duration MAX_UNSYNCED_AGE = Duration.ofSeconds(40);
 
   /**
-   * @param folder whose server does not run now
+   * Copies the recently modified files.
+   *
+   * @param folder a data folder whose server is not running at the moment
    */
   static UnsyncedTails of(Path folder) throws FaultNotInjected {
-    Instant recently = WallClock.now().minus(UNSYNCED_MAX);
+    Instant recently = WallClock.now().minus(MAX_UNSYNCED_AGE);
     Map<Path, byte[]> files = new TreeMap<>();
     try (Stream<Path> all =
         Files.find(
             folder,
             Integer.MAX_VALUE,
-            (file, facts) ->
-                facts.isRegularFile()
-                    && facts.size() <= FILE_BYTES_MAX
-                    && facts.lastModifiedTime().toInstant().isAfter(recently))) {
+            (file, attributes) ->
+                attributes.isRegularFile()
+                    && attributes.size() <= FILE_BYTES_MAX
+                    && attributes.lastModifiedTime().toInstant().isAfter(recently))) {
       for (Path file : all.toList()) {
         files.put(folder.relativize(file), Files.readAllBytes(file));
       }
@@ -52,21 +54,23 @@ record UnsyncedTails(Map<Path, byte[]> files) {
   }
 
   /**
-   * @param folder after the power loss
-   * @return the number of bytes that have returned
+   * Restores a part of the lost tails.
+   *
+   * @param folder the data folder after the power loss
+   * @return the number of restored bytes
    */
   long tear(Path folder) throws FaultNotInjected {
-    long returned = 0;
+    long restoredBytes = 0;
     for (Map.Entry<Path, byte[]> each : files.entrySet()) {
       Path file = folder.resolve(each.getKey());
       try {
-        returned +=
+        restoredBytes +=
             Files.isRegularFile(file, LinkOption.NOFOLLOW_LINKS) ? tear(file, each.getValue()) : 0;
       } catch (IOException e) {
         throw new FaultNotInjected("cannot tear " + each.getKey() + ": " + e.getMessage(), e);
       }
     }
-    return returned;
+    return restoredBytes;
   }
 
   private static int tear(Path file, byte[] before) throws IOException {
@@ -74,20 +78,20 @@ record UnsyncedTails(Map<Path, byte[]> files) {
     int kept = StoredFiles.written(after);
     int lost = StoredFiles.written(before) - kept;
     if (lost < 2 || !Arrays.equals(before, 0, kept, after, 0, kept)) {
-      return 0; // it has lost nothing, or not only its end
+      return 0; // the file has lost nothing, or more than its tail
     }
     // Linux writes whole pages.
-    int boundaries = (kept + lost - 1) / PAGE - kept / PAGE;
+    int boundaries = (kept + lost - 1) / PAGE_BYTES - kept / PAGE_BYTES;
     if (boundaries == 0) {
       return 0;
     }
-    int drawn =
+    int boundaryIndex =
         Math.floorMod(Arrays.hashCode(Arrays.copyOfRange(before, kept, kept + lost)), boundaries);
-    int part = (kept / PAGE + 1 + drawn) * PAGE - kept;
+    int restoredLength = (kept / PAGE_BYTES + 1 + boundaryIndex) * PAGE_BYTES - kept;
     try (RandomAccessFile torn = new RandomAccessFile(file.toFile(), "rw")) {
       torn.seek(kept);
-      torn.write(before, kept, part);
+      torn.write(before, kept, restoredLength);
     }
-    return part;
+    return restoredLength;
   }
 }

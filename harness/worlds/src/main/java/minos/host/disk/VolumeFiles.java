@@ -13,13 +13,15 @@ import minos.local.Folders;
 
 /** The files in the data folder of a node, on the machine that has them. */
 public final class VolumeFiles implements StoredFiles {
-  private static final long BYTES_MAX = 256L << 20;
+  private static final long MAX_FILE_BYTES = 256L << 20;
 
   private final Path folder;
   private final BiPredicate<StoredFiles.Kind, String> layout;
 
   /**
-   * @param layout tells the kind of a file by its name in the folder
+   * Opens a data folder.
+   *
+   * @param layout whether the file with a given relative name is of a given kind
    */
   public VolumeFiles(Path folder, BiPredicate<StoredFiles.Kind, String> layout)
       throws FaultNotInjected {
@@ -31,11 +33,11 @@ public final class VolumeFiles implements StoredFiles {
     this.layout = layout;
   }
 
-  private interface Work<T> {
+  private interface FileAction<T> {
     T on(Path file) throws IOException;
   }
 
-  private <T> T with(String name, Work<T> work) throws FaultNotInjected {
+  private <T> T withFile(String name, FileAction<T> work) throws FaultNotInjected {
     try {
       return work.on(folder.resolve(name));
     } catch (IOException
@@ -49,9 +51,9 @@ public final class VolumeFiles implements StoredFiles {
     return names().stream().filter(name -> layout.test(kind, name)).toList();
   }
 
-  /** Without links, which may point to any file of this machine. */
+  /** Lists the files, except symbolic links, which may point to any file of this machine. */
   private List<String> names() throws FaultNotInjected {
-    return with(".", ignored -> Folders.files(folder)).stream()
+    return withFile(".", ignored -> Folders.files(folder)).stream()
         .filter(file -> !Files.isSymbolicLink(file))
         .map(file -> folder.relativize(file).toString())
         .sorted()
@@ -60,15 +62,15 @@ public final class VolumeFiles implements StoredFiles {
 
   @Override
   public byte[] read(String name) throws FaultNotInjected {
-    if (with(name, Files::size) > BYTES_MAX) {
+    if (withFile(name, Files::size) > MAX_FILE_BYTES) {
       throw new FaultNotInjected("file " + name + " has more than 256 MB; leave it out of 'files'");
     }
-    return with(name, Files::readAllBytes);
+    return withFile(name, Files::readAllBytes);
   }
 
   @Override
   public void write(String name, long position, byte[] bytes) throws FaultNotInjected {
-    with(
+    withFile(
         name,
         path -> {
           try (RandomAccessFile file = new RandomAccessFile(path.toFile(), "rw")) {
@@ -82,7 +84,7 @@ public final class VolumeFiles implements StoredFiles {
 
   @Override
   public void truncate(String name, long size) throws FaultNotInjected {
-    with(
+    withFile(
         name,
         path -> {
           try (RandomAccessFile file = new RandomAccessFile(path.toFile(), "rw")) {
@@ -97,7 +99,7 @@ public final class VolumeFiles implements StoredFiles {
   @Override
   public int wipe() throws FaultNotInjected {
     int files = names().size();
-    with(
+    withFile(
         ".",
         ignored -> {
           Folders.deleteUnless(folder, folder::equals);

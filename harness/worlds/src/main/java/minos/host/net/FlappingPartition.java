@@ -13,29 +13,29 @@ import minos.cluster.Grudge;
 final class FlappingPartition implements AutoCloseable {
   /** Activates or deactivates the partition. */
   interface Switch {
-    void cut(boolean cut) throws FaultNotInjected;
+    void setActive(boolean cut) throws FaultNotInjected;
   }
 
-  private final ScheduledExecutorService turns =
+  private final ScheduledExecutorService scheduler =
       Executors.newSingleThreadScheduledExecutor(Thread.ofVirtual().factory());
-  private final Future<?> turning;
+  private final Future<?> toggleTask;
   private final Switch rules;
   private final List<String> failures = new ArrayList<>();
   private boolean cut = true;
-  private int joined;
+  private int healCount;
 
   FlappingPartition(Switch rules) {
     this.rules = rules;
-    turning =
-        turns.scheduleAtFixedRate(
-            this::turn, Grudge.FLAP_NANOS, Grudge.FLAP_NANOS, TimeUnit.NANOSECONDS);
+    toggleTask =
+        scheduler.scheduleAtFixedRate(
+            this::toggle, Grudge.FLAP_NANOS, Grudge.FLAP_NANOS, TimeUnit.NANOSECONDS);
   }
 
-  private synchronized void turn() {
+  private synchronized void toggle() {
     try {
-      rules.cut(!cut);
+      rules.setActive(!cut);
       cut = !cut;
-      joined += cut ? 0 : 1;
+      healCount += cut ? 0 : 1;
     } catch (FaultNotInjected e) {
       failures.add(String.valueOf(e.getMessage()));
     }
@@ -46,7 +46,7 @@ final class FlappingPartition implements AutoCloseable {
     List<String> lines = new ArrayList<>();
     lines.add(
         "healed and restored %d times, each for %d ms"
-            .formatted(joined, TimeUnit.NANOSECONDS.toMillis(Grudge.FLAP_NANOS)));
+            .formatted(healCount, TimeUnit.NANOSECONDS.toMillis(Grudge.FLAP_NANOS)));
     if (!failures.isEmpty()) {
       lines.add(failures.size() + " changes failed: " + failures.getFirst());
     }
@@ -56,7 +56,7 @@ final class FlappingPartition implements AutoCloseable {
   /** Stops changing the partition, and waits for a change in progress. */
   @Override
   public void close() {
-    turning.cancel(false);
-    turns.close();
+    toggleTask.cancel(false);
+    scheduler.close();
   }
 }

@@ -9,11 +9,11 @@ import minos.cluster.FaultNotInjected;
  */
 final class HostClock {
   /** A shell command that prints the time; prints nothing in a bash older than version 5. */
-  static final String TELL = "echo $EPOCHREALTIME\n";
+  static final String PRINT_TIME = "echo $EPOCHREALTIME\n";
 
   private HostClock() {}
 
-  static long read(String printed) throws FaultNotInjected {
+  static long parseMicros(String printed) throws FaultNotInjected {
     String digits = printed.replaceAll("[^0-9]", "");
     if (digits.isEmpty()) {
       throw new FaultNotInjected(
@@ -31,7 +31,7 @@ final class HostClock {
   }
 
   /** Returns a shell command that waits until a time, which must be less than a second ahead. */
-  static String await(long time) {
+  static String sleepUntilScript(long time) {
     return """
     left=$((%d - ${EPOCHREALTIME/[.,]/}))
     if [ $left -gt 0 ]; then sleep $(printf 0.%%06d $left); fi

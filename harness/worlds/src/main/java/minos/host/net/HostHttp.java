@@ -11,16 +11,14 @@ import minos.cluster.FaultNotInjected;
 import minos.host.Host;
 import minos.local.CommandResult;
 
-/** Sends HTTP requests to a server from its own host, which no partition keeps from it. */
+/** Sends HTTP requests to a server from the server's own host, so that no partition blocks them. */
 public record HostHttp(Host host, int port) {
   private static final Pattern ANSWER =
       Pattern.compile("HTTP/1\\.[01] (\\d{3})[^\\n]*\\n.*?\\r?\\n\\r?\\n(.*)", Pattern.DOTALL);
 
   /** The status and the body of a response. */
   public record Response(int status, String body) {
-    /**
-     * @param text the whole response, with its headers
-     */
+    /** Parses a whole response, including its headers. */
     static Response read(String text) throws FaultNotInjected {
       Matcher answer = ANSWER.matcher(text);
       if (!answer.matches()) {
@@ -31,12 +29,14 @@ public record HostHttp(Host host, int port) {
   }
 
   /**
-   * @param path with the query
-   * @param headers besides those that every request has
+   * Sends a request and waits for the response.
+   *
+   * @param path the path, including the query
+   * @param headers headers in addition to Host and Content-Length
    * @throws FaultNotInjected if the server does not answer in time
    */
-  public Response ask(
-      String method, String path, Map<String, String> headers, String body, Duration patience)
+  public Response send(
+      String method, String path, Map<String, String> headers, String body, Duration timeout)
       throws FaultNotInjected {
     StringBuilder request = new StringBuilder(method + " " + path + " HTTP/1.0\r\n");
     Map<String, String> all = new TreeMap<>(headers);
@@ -44,7 +44,7 @@ public record HostHttp(Host host, int port) {
     all.put("Content-Length", String.valueOf(body.getBytes(StandardCharsets.UTF_8).length));
     all.forEach((name, value) -> request.append(name + ": " + value + "\r\n"));
     request.append("\r\n").append(body);
-    CommandResult result = host.run(script(port, request.toString(), patience));
+    CommandResult result = host.run(script(port, request.toString(), timeout));
     if (!result.succeeded()) {
       throw new FaultNotInjected(host.name() + ": " + result.failure());
     }
@@ -52,12 +52,12 @@ public record HostHttp(Host host, int port) {
   }
 
   /** The bash script that sends a request to this machine and prints the response. */
-  static String script(int port, String request, Duration patience) {
+  static String script(int port, String request, Duration timeout) {
     return String.format(
         Locale.ROOT,
         "exec 3<>/dev/tcp/127.0.0.1/%d && printf '%%s' '%s' >&3 && timeout %.1f cat <&3\n",
         port,
         request.replace("'", "'\\''"),
-        patience.toMillis() / 1e3);
+        timeout.toMillis() / 1e3);
   }
 }

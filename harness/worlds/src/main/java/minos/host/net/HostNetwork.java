@@ -34,7 +34,7 @@ import org.jspecify.annotations.Nullable;
  * evidence says how long that took.
  */
 public final class HostNetwork implements Network, HostNode.StartListener {
-  private static final Duration PROOF_LIMIT = Duration.ofSeconds(3);
+  private static final Duration PROOF_TIMEOUT = Duration.ofSeconds(3);
   private static final long SHELLS_START_MICROS = 100_000;
 
   private final Peers cluster;
@@ -42,9 +42,9 @@ public final class HostNetwork implements Network, HostNode.StartListener {
   private final Map<String, String> addresses = new TreeMap<>();
   private final Time time;
   private final HostPacketFaults packets;
-  private final List<String> restarts = new ArrayList<>();
-  private volatile Grudge inForce = Grudge.NONE;
-  private boolean cut;
+  private final List<String> restartNotes = new ArrayList<>();
+  private volatile Grudge activeGrudge = Grudge.NONE;
+  private boolean isPartitioned;
   private @Nullable FlappingPartition flapping;
 
   public HostNetwork(List<HostNode> servers, Time time) {
@@ -64,7 +64,7 @@ public final class HostNetwork implements Network, HostNode.StartListener {
   }
 
   /** A script that removes all rules, queues and relays of Minos, and prints those that remain. */
-  public static String removal() {
+  public static String removalScript() {
     // Each script lists all rules, also those that the next one removes.
     return "{\n"
         + PartitionScripts.remove()
@@ -74,16 +74,16 @@ public final class HostNetwork implements Network, HostNode.StartListener {
         + PacketFaultScripts.remove();
   }
 
-  /** Whether the output of {@link #removal} shows anything of Minos. */
-  public static boolean isLeft(String printed) {
-    return PartitionScripts.isLeft(printed)
-        || PacketFaultScripts.isLeft(printed)
-        || RelayInsertionScripts.isLeft(printed);
+  /** Whether the output of {@link #removalScript} still lists a rule, queue or relay of Minos. */
+  public static boolean hasLeftovers(String printed) {
+    return PartitionScripts.hasLeftovers(printed)
+        || PacketFaultScripts.hasLeftovers(printed)
+        || RelayInsertionScripts.hasLeftovers(printed);
   }
 
-  /** Runs {@link #removal} on a host, and verifies the result. */
+  /** Runs {@link #removalScript} on a host, and verifies the result. */
   public static void removeAllRules(Host host) throws FaultNotInjected {
-    Peers.removeRules(host, removal(), HostNetwork::isLeft);
+    Peers.removeRules(host, removalScript(), HostNetwork::hasLeftovers);
   }
 
   /** Faults that ended while the server was down were not healed on its host. */
@@ -98,38 +98,40 @@ public final class HostNetwork implements Network, HostNode.StartListener {
   public synchronized Evidence drop(Grudge grudge) throws FaultNotInjected {
     requireKnown(grudge);
     List<Host> alive = cluster.alive();
-    List<String> observations = new ArrayList<>(cut ? endOfCut(alive) : List.of());
-    inForce = grudge;
-    cut = true;
+    List<String> observations =
+        new ArrayList<>(isPartitioned ? collectFinalEvidence(alive) : List.of());
+    activeGrudge = grudge;
+    isPartitioned = true;
     observations.add(setRules(alive));
     observations.addAll(prove(alive));
-    observations.addAll(skipped(alive));
+    observations.addAll(describeDownNodes(alive));
     if (grudge.manner() == Grudge.Manner.FLAP) {
-      flapping = new FlappingPartition(this::hang);
+      flapping = new FlappingPartition(this::setRulesActive);
     }
     return new Evidence(List.copyOf(observations));
   }
 
   /** Activates or deactivates the rules of the current grudge on all running nodes. */
-  private void hang(boolean in) throws FaultNotInjected {
-    String script = in ? PartitionScripts.hook() : PartitionScripts.unhook();
-    Peers.each(cluster.alive(), node -> Peers.run(node, script));
+  private void setRulesActive(boolean active) throws FaultNotInjected {
+    String script = active ? PartitionScripts.hook() : PartitionScripts.unhook();
+    Peers.mapInParallel(cluster.alive(), node -> Peers.run(node, script));
   }
 
   @Override
   public synchronized Evidence heal() throws FaultNotInjected {
     List<Host> alive = cluster.alive();
-    List<String> observations = new ArrayList<>(cut ? endOfCut(alive) : List.of());
-    inForce = Grudge.NONE;
+    List<String> observations =
+        new ArrayList<>(isPartitioned ? collectFinalEvidence(alive) : List.of());
+    activeGrudge = Grudge.NONE;
     setRules(alive);
     observations.addAll(prove(alive));
     ParallelTasks.forEach(
         alive,
         FaultNotInjected.class,
-        node -> Peers.removeRules(node, PartitionScripts.remove(), PartitionScripts::isLeft));
-    cut = false;
+        node -> Peers.removeRules(node, PartitionScripts.remove(), PartitionScripts::hasLeftovers));
+    isPartitioned = false;
     observations.add("all rules of Minos removed from " + names(alive));
-    observations.addAll(skipped(alive));
+    observations.addAll(describeDownNodes(alive));
     return new Evidence(List.copyOf(observations));
   }
 
@@ -140,11 +142,14 @@ public final class HostNetwork implements Network, HostNode.StartListener {
 
   @Override
   public Evidence calm() throws FaultNotInjected {
-    return packets.calm();
+    return packets.heal();
   }
 
-  /** Evidence of the active partition, before its rules and counters are removed. */
-  private List<String> endOfCut(List<Host> alive) throws FaultNotInjected {
+  /**
+   * Stops any flapping and returns the evidence of the active partition, before its rules and
+   * counters are removed.
+   */
+  private List<String> collectFinalEvidence(List<Host> alive) throws FaultNotInjected {
     List<String> lines = new ArrayList<>();
     if (flapping != null) {
       flapping.close();
@@ -152,8 +157,8 @@ public final class HostNetwork implements Network, HostNode.StartListener {
       flapping = null;
     }
     lines.addAll(PartitionVerifier.totals(names(alive), counters(alive)));
-    lines.addAll(restarts);
-    restarts.clear();
+    lines.addAll(restartNotes);
+    restartNotes.clear();
     return lines;
   }
 
@@ -164,33 +169,31 @@ public final class HostNetwork implements Network, HostNode.StartListener {
     if (!node.address().equals(addresses.put(node.name(), node.address()))) {
       followNewAddress(node);
     }
-    if (!cut) {
+    if (!isPartitioned) {
       return;
     }
     long began = time.nanos();
-    Peers.run(node, PartitionScripts.hook() + rules(node));
+    Peers.run(node, PartitionScripts.hook() + rulesScript(node));
     double millis = (time.nanos() - began) / 1e6;
-    restarts.add(
+    restartNotes.add(
         "%s restarted during the partition: rules set again after %.0f ms; earlier counts are lost"
             .formatted(node.name(), millis));
   }
 
-  /**
-   * A pod that was deleted returns with another address, which the rules of the others must name.
-   */
+  /** A deleted pod returns with a new address, so the rules on the other nodes must be updated. */
   private void followNewAddress(Host moved) throws FaultNotInjected {
     for (Host other : cluster.alive()) {
       if (!other.equals(moved)) {
         packets.onStart(other);
-        if (cut) {
-          Peers.run(other, rules(other));
+        if (isPartitioned) {
+          Peers.run(other, rulesScript(other));
         }
       }
     }
   }
 
-  public boolean keepsClientsFrom(String node) {
-    return inForce.cuts(Grudge.CLIENTS, node) || inForce.cuts(node, Grudge.CLIENTS);
+  public boolean isCutFromClients(String node) {
+    return activeGrudge.cuts(Grudge.CLIENTS, node) || activeGrudge.cuts(node, Grudge.CLIENTS);
   }
 
   private void requireKnown(Grudge grudge) throws FaultNotInjected {
@@ -206,7 +209,7 @@ public final class HostNetwork implements Network, HostNode.StartListener {
     }
   }
 
-  private List<String> skipped(List<Host> alive) {
+  private List<String> describeDownNodes(List<Host> alive) {
     return nodes.stream()
         .filter(node -> !alive.contains(node))
         .map(node -> node.name() + " is down: skipped")
@@ -218,37 +221,42 @@ public final class HostNetwork implements Network, HostNode.StartListener {
    */
   private String setRules(List<Host> alive) throws FaultNotInjected {
     if (!alive.stream().allMatch(Host::sharesClock)) {
-      Peers.each(alive, node -> Peers.run(node, PartitionScripts.hook()));
+      Peers.mapInParallel(alive, node -> Peers.run(node, PartitionScripts.hook()));
       long began = time.nanos();
-      Peers.each(alive, node -> Peers.run(node, rules(node)));
+      Peers.mapInParallel(alive, node -> Peers.run(node, rulesScript(node)));
       return "rules set on %s within %.1f ms".formatted(names(alive), (time.nanos() - began) / 1e6);
     }
-    List<Long> ready = Peers.each(alive, node -> timed(node, PartitionScripts.hook()));
-    String together = HostClock.await(HostClock.latest(ready) + SHELLS_START_MICROS);
-    List<Long> done = Peers.each(alive, node -> timed(node, together + rules(node)));
+    List<Long> ready =
+        Peers.mapInParallel(alive, node -> runWithTimestamp(node, PartitionScripts.hook()));
+    String barrierScript =
+        HostClock.sleepUntilScript(HostClock.latest(ready) + SHELLS_START_MICROS);
+    List<Long> done =
+        Peers.mapInParallel(
+            alive, node -> runWithTimestamp(node, barrierScript + rulesScript(node)));
     return "rules set on %s within %.1f ms".formatted(names(alive), HostClock.spreadMillis(done));
   }
 
   /** Runs a script, and returns the time at which it ended. */
-  private static long timed(Host node, String script) throws FaultNotInjected {
-    return HostClock.read(Peers.run(node, script + HostClock.TELL));
+  private static long runWithTimestamp(Host node, String script) throws FaultNotInjected {
+    return HostClock.parseMicros(Peers.run(node, script + HostClock.PRINT_TIME));
   }
 
-  private String rules(Host node) {
-    Set<String> cutOff = inForce.drops().getOrDefault(node.name(), Set.of());
+  private String rulesScript(Host node) {
+    Set<String> cutOff = activeGrudge.drops().getOrDefault(node.name(), Set.of());
     Set<String> others = new TreeSet<>(addresses.keySet());
     others.remove(node.name());
     Set<String> dropped =
-        Stream.concat(cutOff.stream().map(this::address), cluster.furtherAddresses(cutOff).stream())
+        Stream.concat(
+                cutOff.stream().map(this::address), cluster.secondaryAddresses(cutOff).stream())
             .collect(Collectors.toSet());
     Set<String> muted =
-        inForce.cuts(node.name(), Grudge.CLIENTS)
+        activeGrudge.cuts(node.name(), Grudge.CLIENTS)
             ? Set.of(nodes.getFirst().clientAddress())
             : Set.of();
     return PartitionScripts.set(
-        Stream.concat(peers(node).stream(), cluster.furtherAddresses(others).stream()).toList(),
+        Stream.concat(peers(node).stream(), cluster.secondaryAddresses(others).stream()).toList(),
         dropped,
-        inForce.manner(),
+        activeGrudge.manner(),
         muted,
         node.controlPort());
   }
@@ -261,35 +269,38 @@ public final class HostNetwork implements Network, HostNode.StartListener {
     PartitionVerifier[] last = {PartitionVerifier.NONE};
     boolean proven =
         Polling.until(
-            PROOF_LIMIT,
+            PROOF_TIMEOUT,
             () -> {
               probe(alive);
               last[0] = PartitionVerifier.of(names(alive), sources(), counters(alive));
-              return last[0].unproven(inForce).isEmpty();
+              return last[0].unproven(activeGrudge).isEmpty();
             });
     if (!proven) {
-      throw new FaultNotInjected(last[0].failure(inForce));
+      throw new FaultNotInjected(last[0].failure(activeGrudge));
     }
-    return last[0].observations(inForce);
+    return last[0].observations(activeGrudge);
   }
 
   private void probe(List<Host> alive) throws FaultNotInjected {
-    Peers.each(
-        alive, node -> Peers.run(node, PartitionScripts.probe(peers(node), inForce.manner())));
-    if (inForce.namesClients()) {
+    Peers.mapInParallel(
+        alive, node -> Peers.run(node, PartitionScripts.probe(peers(node), activeGrudge.manner())));
+    if (activeGrudge.namesClients()) {
       for (Host node : alive) {
         probeAsClient(node);
       }
     }
   }
 
-  /** Sends one packet from this machine, where clients run; the node's counters show its fate. */
+  /**
+   * Sends one packet from this machine, where clients run; the node's counters show whether it was
+   * dropped.
+   */
   private static void probeAsClient(Host node) {
     try (DatagramSocket socket = new DatagramSocket()) {
       InetAddress address = InetAddress.getByName(node.address());
       socket.send(new DatagramPacket(new byte[] {'m'}, 1, address, PartitionScripts.PROBE_PORT));
     } catch (IOException e) {
-      // It has not arrived, so nothing is proven.
+      // The probe has not arrived, so nothing is proven.
     }
   }
 
@@ -298,22 +309,23 @@ public final class HostNetwork implements Network, HostNode.StartListener {
    */
   private Map<String, String> sources() {
     Map<String, String> sources = new TreeMap<>(addresses);
-    if (inForce.namesClients()) {
+    if (activeGrudge.namesClients()) {
       sources.put(Grudge.CLIENTS, nodes.getFirst().clientAddress());
     }
     return sources;
   }
 
   private Map<String, Map<String, Counter>> counters(List<Host> alive) throws FaultNotInjected {
-    List<String> printed = Peers.each(alive, node -> Peers.run(node, PartitionScripts.read()));
+    List<String> printed =
+        Peers.mapInParallel(alive, node -> Peers.run(node, PartitionScripts.read()));
     Map<String, Map<String, Counter>> byNode = new TreeMap<>();
     for (int i = 0; i < printed.size(); i++) {
       Host node = alive.get(i);
       byNode.put(node.name(), PartitionScripts.parse(printed.get(i)));
-      if (inForce.cuts(node.name(), Grudge.CLIENTS)) {
+      if (activeGrudge.cuts(node.name(), Grudge.CLIENTS)) {
         byNode
             .computeIfAbsent(Grudge.CLIENTS, clients -> new TreeMap<>())
-            .put(node.address(), PartitionScripts.muted(printed.get(i)));
+            .put(node.address(), PartitionScripts.parseDropsToClients(printed.get(i)));
       }
     }
     return byNode;

@@ -19,7 +19,7 @@ final class HostPacketFaults {
   private final Peers cluster;
   private final List<Host> nodes;
   private final HostRelay relay;
-  private Optional<Disturbance> inForce = Optional.empty();
+  private Optional<Disturbance> activeDisturbance = Optional.empty();
   private Optional<Boolean> netem = Optional.empty();
 
   HostPacketFaults(Peers cluster) {
@@ -31,51 +31,52 @@ final class HostPacketFaults {
   synchronized Evidence disturb(Disturbance disturbance) throws FaultNotInjected {
     requireKnown(disturbance);
     List<Host> alive = cluster.alive();
-    if (HostRelay.makes(disturbance.trouble(), hasNetem(alive))) {
+    if (HostRelay.isNeededFor(disturbance.trouble(), hasNetem(alive))) {
       List<String> lines = new ArrayList<>();
       lines.add(disturbance + ", made by a relay in each affected node");
       lines.addAll(relay.disturb(disturbance, alive));
       return new Evidence(List.copyOf(lines));
     }
-    inForce = Optional.of(disturbance);
-    Peers.each(alive, this::set);
+    activeDisturbance = Optional.of(disturbance);
+    Peers.mapInParallel(alive, this::applyRules);
     List<String> observations = new ArrayList<>();
     observations.add(disturbance + ", made by " + mechanism(disturbance.trouble()));
-    Peers.each(
+    Peers.mapInParallel(
         alive,
         node ->
             Peers.run(
                 node,
-                PacketFaultScripts.probe(disturbance.trouble(), amounts(node, alive).keySet())));
-    List<String> seen = new ArrayList<>();
+                PacketFaultScripts.probe(
+                    disturbance.trouble(), amountsByPeer(node, alive).keySet())));
+    List<String> effects = new ArrayList<>();
     for (Host node : alive) {
-      seen.addAll(seen(node, alive, disturbance.trouble()));
+      effects.addAll(verifyEffect(node, alive, disturbance.trouble()));
     }
-    if (seen.isEmpty()) {
+    if (effects.isEmpty()) {
       throw new FaultNotInjected(
           disturbance + ": had no effect, since it affects no link " + "between running nodes");
     }
-    observations.addAll(seen);
+    observations.addAll(effects);
     return new Evidence(List.copyOf(observations));
   }
 
-  synchronized Evidence calm() throws FaultNotInjected {
+  synchronized Evidence heal() throws FaultNotInjected {
     List<Host> alive = cluster.alive();
-    List<String> observations = new ArrayList<>(relay.calm(alive));
+    List<String> observations = new ArrayList<>(relay.heal(alive));
     for (Host node : alive) {
       observations.addAll(totals(node, Peers.run(node, PacketFaultScripts.read())));
     }
-    inForce = Optional.empty();
+    activeDisturbance = Optional.empty();
     for (Host node : alive) {
-      Peers.removeRules(node, PacketFaultScripts.remove(), PacketFaultScripts::isLeft);
+      Peers.removeRules(node, PacketFaultScripts.remove(), PacketFaultScripts::hasLeftovers);
       observations.add(node.name() + ": all rules and queues of Minos removed");
     }
     return new Evidence(List.copyOf(observations));
   }
 
   synchronized void onStart(Host node) throws FaultNotInjected {
-    set(node);
-    relay.set(node);
+    applyRules(node);
+    relay.startRelay(node);
   }
 
   /** Tries netem inside one of the nodes. */
@@ -86,11 +87,11 @@ final class HostPacketFaults {
     return netem.orElse(false);
   }
 
-  private String set(Host node) throws FaultNotInjected {
-    Map<String, Long> amounts = cluster.byDestination(amounts(node, nodes));
-    return inForce.isEmpty() || amounts.isEmpty()
+  private String applyRules(Host node) throws FaultNotInjected {
+    Map<String, Long> amounts = cluster.byDestination(amountsByPeer(node, nodes));
+    return activeDisturbance.isEmpty() || amounts.isEmpty()
         ? ""
-        : Peers.run(node, PacketFaultScripts.set(inForce.get().trouble(), amounts));
+        : Peers.run(node, PacketFaultScripts.set(activeDisturbance.get().trouble(), amounts));
   }
 
   private void requireKnown(Disturbance disturbance) throws FaultNotInjected {
@@ -114,10 +115,11 @@ final class HostPacketFaults {
    * How strongly to disturb the packets to each peer, by its address; omits peers without a
    * disturbance.
    */
-  private Map<String, Long> amounts(Host node, List<Host> peers) {
+  private Map<String, Long> amountsByPeer(Host node, List<Host> peers) {
     Map<String, Long> amounts = new TreeMap<>();
     for (Host peer : peers) {
-      long amount = inForce.map(disturbance -> disturbance.on(node.name(), peer.name())).orElse(0L);
+      long amount =
+          activeDisturbance.map(disturbance -> disturbance.on(node.name(), peer.name())).orElse(0L);
       if (amount > 0 && !peer.equals(node)) {
         amounts.put(peer.address(), amount);
       }
@@ -126,23 +128,24 @@ final class HostPacketFaults {
   }
 
   /** Reads how many probes were affected; only running nodes receive probes. */
-  private List<String> seen(Host node, List<Host> alive, Trouble trouble) throws FaultNotInjected {
-    Map<String, Long> amounts = amounts(node, alive);
+  private List<String> verifyEffect(Host node, List<Host> alive, Trouble trouble)
+      throws FaultNotInjected {
+    Map<String, Long> amounts = amountsByPeer(node, alive);
     if (amounts.isEmpty()) {
       return List.of();
     }
     String printed = Peers.run(node, PacketFaultScripts.read());
     List<String> lines = new ArrayList<>(totals(node, printed));
-    boolean met =
+    boolean hadEffect =
         switch (trouble) {
           case LOSS ->
-              PacketFaultScripts.losses(printed).values().stream()
+              PacketFaultScripts.parseLosses(printed).values().stream()
                   .anyMatch(loss -> loss.dropped() > 0);
-          case RATE -> PacketFaultScripts.queued(printed).overlimits() > 0;
+          case RATE -> PacketFaultScripts.parseQueue(printed).overlimits() > 0;
           case DELAY, DUPLICATE, REORDER, CORRUPT, HALF_OPEN, HOLD ->
-              PacketFaultScripts.queued(printed).packets() > 0;
+              PacketFaultScripts.parseQueue(printed).packets() > 0;
         };
-    if (!met) {
+    if (!hadEffect) {
       throw new FaultNotInjected(
           "%s: no packet was affected by %s: %s%s"
               .formatted(
@@ -153,7 +156,7 @@ final class HostPacketFaults {
     }
     if (trouble == Trouble.DELAY) {
       lines.addAll(
-          cluster.delays(
+          cluster.measureDelays(
               node,
               PacketFaultScripts.roundTrips(amounts.keySet()),
               peer -> amounts.getOrDefault(peer, 0L)));
@@ -163,12 +166,12 @@ final class HostPacketFaults {
 
   private List<String> totals(Host node, String printed) {
     List<String> lines = new ArrayList<>();
-    PacketFaultScripts.losses(printed)
+    PacketFaultScripts.parseLosses(printed)
         .forEach((peer, loss) ->
             lines.add(
                 "%s to %s: %d of %d packets lost"
                     .formatted(cluster.name(peer), node.name(), loss.dropped(), loss.arrived())));
-    PacketFaultScripts.Queue queue = PacketFaultScripts.queued(printed);
+    PacketFaultScripts.Queue queue = PacketFaultScripts.parseQueue(printed);
     if (!queue.kind().isEmpty()) {
       lines.add(
           "%s: %s handled %d packets, delayed %d times, dropped %d"

@@ -9,7 +9,7 @@ import minos.cluster.Disturbance;
 import minos.cluster.FaultNotInjected;
 import minos.cluster.Trouble;
 import minos.host.Host;
-import minos.host.net.RelayInsertionScripts.Ways;
+import minos.host.net.RelayInsertionScripts.LinkAmounts;
 import minos.text.BundledText;
 
 /**
@@ -19,17 +19,17 @@ import minos.text.BundledText;
  */
 public final class HostRelay {
   /** The name of the relay's process, which does not count as part of the node. */
-  public static final String PROCESS = "minos-relay";
+  public static final String PROCESS_NAME = "minos-relay";
 
   /** Enough connections that at least one is affected. */
   private static final int PROBES = 40;
 
   /** Time limits of a probe in seconds; the longer ones are for busy machines. */
-  private static final List<String> PATIENCE = List.of("0.5", "2", "8");
+  private static final List<String> PROBE_TIMEOUTS_SECONDS = List.of("0.5", "2", "8");
 
   private final Peers cluster;
   private final List<Host> nodes;
-  private Optional<Disturbance> inForce = Optional.empty();
+  private Optional<Disturbance> activeDisturbance = Optional.empty();
 
   HostRelay(Peers cluster) {
     this.cluster = cluster;
@@ -37,7 +37,7 @@ public final class HostRelay {
   }
 
   /** Whether this disturbance needs the relay, because the kernel cannot inject it. */
-  static boolean makes(Trouble trouble, boolean netem) {
+  static boolean isNeededFor(Trouble trouble, boolean netem) {
     return switch (trouble) {
       case HALF_OPEN -> true;
       case DELAY, DUPLICATE -> !netem;
@@ -45,15 +45,13 @@ public final class HostRelay {
     };
   }
 
-  /**
-   * @return evidence from the running nodes
-   */
+  /** Starts the relays for a disturbance, and returns evidence from the running nodes. */
   List<String> disturb(Disturbance disturbance, List<Host> alive) throws FaultNotInjected {
     removeFrom(alive);
-    inForce = Optional.of(disturbance);
-    Peers.each(alive, this::set);
+    activeDisturbance = Optional.of(disturbance);
+    Peers.mapInParallel(alive, this::startRelay);
     List<String> lines =
-        Peers.each(alive, node -> seen(node, alive, disturbance)).stream()
+        Peers.mapInParallel(alive, node -> verifyEffect(node, alive, disturbance)).stream()
             .flatMap(List::stream)
             .toList();
     if (lines.isEmpty()) {
@@ -63,43 +61,43 @@ public final class HostRelay {
   }
 
   /** Removes the relays, and returns their statistics. */
-  List<String> calm(List<Host> alive) throws FaultNotInjected {
+  List<String> heal(List<Host> alive) throws FaultNotInjected {
     List<String> lines = new ArrayList<>();
-    if (inForce.isEmpty()) {
+    if (activeDisturbance.isEmpty()) {
       return lines;
     }
     for (Host node : alive) {
-      if (!ways(node, nodes).isEmpty()) {
+      if (!amountsByPeer(node, nodes).isEmpty()) {
         lines.addAll(totals(node, Peers.run(node, RelayInsertionScripts.read())));
       }
     }
-    inForce = Optional.empty();
+    activeDisturbance = Optional.empty();
     lines.addAll(removeFrom(alive));
     return lines;
   }
 
   /** Starts the relay of a node that the active disturbance affects. */
-  String set(Host node) throws FaultNotInjected {
-    Map<String, Ways> ways = cluster.byDestination(ways(node, nodes));
-    if (inForce.isEmpty() || ways.isEmpty()) {
+  String startRelay(Host node) throws FaultNotInjected {
+    Map<String, LinkAmounts> amounts = cluster.byDestination(amountsByPeer(node, nodes));
+    if (activeDisturbance.isEmpty() || amounts.isEmpty()) {
       return "";
     }
     node.launch(
         RelayInsertionScripts.command(
             BundledText.of(HostRelay.class, "relay.pl"),
-            inForce.get().trouble(),
-            ways,
-            ways.hashCode()));
+            activeDisturbance.get().trouble(),
+            amounts,
+            amounts.hashCode()));
     Peers.run(node, RelayInsertionScripts.awaitRelay());
-    return Peers.run(node, RelayInsertionScripts.set(ways.keySet()));
+    return Peers.run(node, RelayInsertionScripts.set(amounts.keySet()));
   }
 
   private static List<String> removeFrom(List<Host> alive) throws FaultNotInjected {
-    return Peers.each(
+    return Peers.mapInParallel(
         alive,
         node -> {
           String left = Peers.run(node, RelayInsertionScripts.remove());
-          if (RelayInsertionScripts.isLeft(left)) {
+          if (RelayInsertionScripts.hasLeftovers(left)) {
             throw new FaultNotInjected(
                 node.name() + " still has a relay of Minos: " + left.strip());
           }
@@ -111,43 +109,43 @@ public final class HostRelay {
    * How strongly to disturb each link of the node, by the address of the peer; omits links without
    * a disturbance.
    */
-  private Map<String, Ways> ways(Host node, List<Host> peers) {
-    Map<String, Ways> ways = new TreeMap<>();
+  private Map<String, LinkAmounts> amountsByPeer(Host node, List<Host> peers) {
+    Map<String, LinkAmounts> amounts = new TreeMap<>();
     for (Host peer : peers) {
-      long forth = inForce.map(all -> all.on(node.name(), peer.name())).orElse(0L);
-      long back = inForce.map(all -> all.on(peer.name(), node.name())).orElse(0L);
-      if (forth + back > 0 && !peer.equals(node)) {
-        ways.put(peer.address(), new Ways(forth, back));
+      long outbound = activeDisturbance.map(all -> all.on(node.name(), peer.name())).orElse(0L);
+      long inbound = activeDisturbance.map(all -> all.on(peer.name(), node.name())).orElse(0L);
+      if (outbound + inbound > 0 && !peer.equals(node)) {
+        amounts.put(peer.address(), new LinkAmounts(outbound, inbound));
       }
     }
-    return ways;
+    return amounts;
   }
 
   /** Probes the connections to running peers. */
-  private List<String> seen(Host node, List<Host> alive, Disturbance disturbance)
+  private List<String> verifyEffect(Host node, List<Host> alive, Disturbance disturbance)
       throws FaultNotInjected {
-    Map<String, Ways> ways = ways(node, alive);
-    if (ways.isEmpty()) {
+    Map<String, LinkAmounts> amounts = amountsByPeer(node, alive);
+    if (amounts.isEmpty()) {
       return List.of();
     }
     if (disturbance.trouble() == Trouble.DELAY) {
-      return cluster.delays(
+      return cluster.measureDelays(
           node,
-          RelayInsertionScripts.roundTrips(ways.keySet()),
-          peer -> ways.getOrDefault(peer, new Ways(0, 0)).forth());
+          RelayInsertionScripts.roundTrips(amounts.keySet()),
+          peer -> amounts.getOrDefault(peer, new LinkAmounts(0, 0)).outbound());
     }
     String printed = "";
-    for (String seconds : PATIENCE) {
+    for (String seconds : PROBE_TIMEOUTS_SECONDS) {
       Peers.run(
           node,
           RelayInsertionScripts.probe(
               BundledText.of(HostRelay.class, "probe.pl"),
-              ways.keySet(),
-              PROBES / ways.size(),
+              amounts.keySet(),
+              PROBES / amounts.size(),
               seconds));
       printed = Peers.run(node, RelayInsertionScripts.read());
-      if (RelayInsertionScripts.carried(printed).values().stream()
-          .anyMatch(carried -> carried.met(disturbance.trouble()))) {
+      if (RelayInsertionScripts.parseStats(printed).values().stream()
+          .anyMatch(stats -> stats.showsEffectOf(disturbance.trouble()))) {
         return totals(node, printed);
       }
     }
@@ -161,7 +159,7 @@ public final class HostRelay {
   }
 
   private List<String> totals(Host node, String printed) {
-    return RelayInsertionScripts.carried(printed).entrySet().stream()
+    return RelayInsertionScripts.parseStats(printed).entrySet().stream()
         .map(to ->
             "%s to %s, by relay: %s"
                 .formatted(node.name(), cluster.name(to.getKey()), to.getValue()))

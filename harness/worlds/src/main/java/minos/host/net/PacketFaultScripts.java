@@ -19,20 +19,23 @@ import minos.cluster.Trouble;
 final class PacketFaultScripts {
   static final String CHAIN = "MINOS-LOSS";
 
-  /** Handles that nobody else is likely to use, since queues with them are removed. */
-  private static final String ROOT = "6d69:";
+  /**
+   * Minos removes every qdisc with these handles, so they are values that nobody else is likely to
+   * use.
+   */
+  private static final String ROOT_HANDLE = "6d69:";
 
-  private static final String QUEUE = "6d6a:";
+  private static final String LEAF_HANDLE = "6d6a:";
 
   private static final Pattern COUNTER =
       Pattern.compile(
           "-A "
               + CHAIN
               + " -s ([0-9.]+)(?:/32)?(?: -m statistic[^\\n]*?)? -c (\\d+) \\d+( -j DROP)?");
-  private static final Pattern QUEUED =
+  private static final Pattern QUEUE_STATS =
       Pattern.compile(
           "qdisc (\\S+) "
-              + QUEUE
+              + LEAF_HANDLE
               + "[^\\n]*\\n\\s*Sent (\\d+) bytes (\\d+) pkt \\(dropped (\\d+), overlimits (\\d+)");
 
   private PacketFaultScripts() {}
@@ -46,7 +49,7 @@ final class PacketFaultScripts {
   /**
    * Disturbs the packets; replaces the earlier disturbance.
    *
-   * @param amounts by the peer's address, in the unit of the trouble
+   * @param amounts the strength of the fault for each peer address, in the fault's unit
    */
   static String set(Trouble trouble, Map<String, Long> amounts) {
     return "set -e\n" + (trouble == Trouble.LOSS ? loss(amounts) : queue(trouble, amounts));
@@ -57,7 +60,7 @@ final class PacketFaultScripts {
         permille.entrySet().stream()
             .map(peer ->
                 "-A %1$s -s %2$s%n-A %1$s -s %2$s -m statistic --mode random --probability %3$s -j DROP%n"
-                    .formatted(CHAIN, peer.getKey(), share(peer.getValue())))
+                    .formatted(CHAIN, peer.getKey(), probability(peer.getValue())))
             .collect(Collectors.joining());
     return """
     iptables-restore -w --noflush <<'RULES'
@@ -76,9 +79,10 @@ final class PacketFaultScripts {
         amounts.keySet().stream()
             .map(peer ->
                 "tc filter add dev $dev parent %s protocol ip prio 1 u32 match ip dst %s/32 flowid %1$s20\n"
-                    .formatted(ROOT, peer))
+                    .formatted(ROOT_HANDLE, peer))
             .collect(Collectors.joining());
-    // Only the kernel's default, with the handle 0, returns by itself when ours is removed.
+    // Only the kernel's default qdisc, with handle 0, is restored automatically when ours is
+    // removed.
     return """
     route=$(ip route get %1$s); route=${route#* dev }; dev=${route%%%% *}
     case $(tc qdisc show dev $dev root) in
@@ -92,7 +96,12 @@ final class PacketFaultScripts {
     tc qdisc add dev $dev parent %2$s20 handle %3$s %4$s
     %5$s\
     """
-        .formatted(amounts.keySet().iterator().next(), ROOT, QUEUE, leaf(trouble, amount), filters);
+        .formatted(
+            amounts.keySet().iterator().next(),
+            ROOT_HANDLE,
+            LEAF_HANDLE,
+            leafQdisc(trouble, amount),
+            filters);
   }
 
   /** Returns a command that succeeds if the kernel supports netem, and changes nothing. */
@@ -100,7 +109,7 @@ final class PacketFaultScripts {
     return "tc qdisc add dev lo root netem delay 0ms && tc qdisc del dev lo root\n";
   }
 
-  private static String leaf(Trouble trouble, long amount) {
+  private static String leafQdisc(Trouble trouble, long amount) {
     return switch (trouble) {
       case LOSS -> "netem loss random " + percent(amount);
       case DELAY -> "netem delay %dms %dms".formatted(amount, amount / 5);
@@ -147,18 +156,18 @@ final class PacketFaultScripts {
     done
     iptables -w -S; tc qdisc show
     """
-        .formatted(CHAIN, ROOT);
+        .formatted(CHAIN, ROOT_HANDLE);
   }
 
-  static boolean isLeft(String printed) {
-    return printed.contains(CHAIN) || printed.contains("htb " + ROOT);
+  static boolean hasLeftovers(String printed) {
+    return printed.contains(CHAIN) || printed.contains("htb " + ROOT_HANDLE);
   }
 
   /**
    * Parses the output of {@link #read()}: received and dropped packets for each peer, by its
    * address.
    */
-  static Map<String, Loss> losses(String printed) {
+  static Map<String, Loss> parseLosses(String printed) {
     Map<String, Loss> losses = new LinkedHashMap<>();
     Matcher line = COUNTER.matcher(printed);
     while (line.find()) {
@@ -171,8 +180,8 @@ final class PacketFaultScripts {
   }
 
   /** Parses the counters of the packet queue. */
-  static Queue queued(String printed) {
-    Matcher queue = QUEUED.matcher(printed);
+  static Queue parseQueue(String printed) {
+    Matcher queue = QUEUE_STATS.matcher(printed);
     return queue.find()
         ? new Queue(
             queue.group(1),
@@ -182,7 +191,7 @@ final class PacketFaultScripts {
         : new Queue("", 0, 0, 0);
   }
 
-  private static String share(long permille) {
+  private static String probability(long permille) {
     return String.format(Locale.ROOT, "%.3f", permille / 1000.0);
   }
 

@@ -29,7 +29,7 @@ public final class PartitionScripts {
   /** The chain that drops the packets of a node to clients. */
   private static final String CHAIN_OUT = "MINOS-OUT";
 
-  private static final Pattern MUTED =
+  private static final Pattern OUTBOUND_DROP_COUNTER =
       Pattern.compile("-A " + CHAIN_OUT + " -d [0-9.]+(?:/32)? -c (\\d+) \\d+ -j DROP");
 
   /** The port for probes: the discard port, where no program listens and the kernel responds. */
@@ -42,8 +42,11 @@ public final class PartitionScripts {
 
   private static final Predicate<String> IS_IPV6 = address -> address.contains(":");
 
-  /** Lets neighbours find one another, as ARP does; else a cut of one direction would cut both. */
-  private static final String NEIGHBOURS =
+  /**
+   * Allows IPv6 neighbour discovery, the counterpart of ARP; otherwise cutting one direction would
+   * cut both.
+   */
+  private static final String NEIGHBOUR_DISCOVERY_RULES =
       """
       -A %1$s -p ipv6-icmp --icmpv6-type neighbour-solicitation -j RETURN
       -A %1$s -p ipv6-icmp --icmpv6-type neighbour-advertisement -j RETURN
@@ -82,7 +85,10 @@ public final class PartitionScripts {
     return eachChain("while $tables -w -D $1 -j $2 2>/dev/null; do :; done\n");
   }
 
-  /** The chains for IPv6 exist only where {@link #set} had such addresses. */
+  /**
+   * Runs commands for each chain. The IPv6 chains exist only where {@link #set} was given IPv6
+   * addresses.
+   */
   private static String eachChain(String commands) {
     return """
     for tables in iptables $(ip6tables -w -S %1$s >/dev/null 2>&1 && echo ip6tables); do
@@ -101,16 +107,16 @@ public final class PartitionScripts {
    * @param peers addresses of all other nodes, and of clients if the grudge names them
    * @param dropped the peers whose packets are dropped
    * @param muted addresses to which the node's own packets are dropped
-   * @param spared see {@link minos.host.Host#controlPort}
+   * @param controlPort see {@link minos.host.Host#controlPort}
    */
   static String set(
       Collection<String> peers,
       Set<String> dropped,
       Manner manner,
       Set<String> muted,
-      OptionalInt spared) {
+      OptionalInt controlPort) {
     String control =
-        spared.stream()
+        controlPort.stream()
             .mapToObj(port ->
                 "-A %s -p tcp --dport %d -j RETURN\n-A %s -p tcp --sport %2$d -j RETURN\n"
                     .formatted(CHAIN, port, CHAIN_OUT))
@@ -121,17 +127,19 @@ public final class PartitionScripts {
                     peers.stream()
                         .filter(family)
                         .map(peer ->
-                            dropped.contains(peer) ? dropping(peer, manner) : rule(peer, "")),
+                            dropped.contains(peer) ? dropRules(peer, manner) : rule(peer, "")),
                     muted.stream()
                         .filter(family)
                         .map(address -> "-A " + CHAIN_OUT + " -d " + address + " -j DROP\n"))
                 .collect(Collectors.joining());
     String ipv6 = rules.apply(IS_IPV6);
-    return replacing("iptables", control + rules.apply(IS_IPV6.negate()))
-        + (ipv6.isEmpty() ? "" : replacing("ip6tables", NEIGHBOURS + control + ipv6) + hook());
+    return replaceRules("iptables", control + rules.apply(IS_IPV6.negate()))
+        + (ipv6.isEmpty()
+            ? ""
+            : replaceRules("ip6tables", NEIGHBOUR_DISCOVERY_RULES + control + ipv6) + hook());
   }
 
-  private static String replacing(String tables, String rules) {
+  private static String replaceRules(String tables, String rules) {
     return """
     %s-restore -w --noflush <<'RULES' || exit
     *filter
@@ -147,7 +155,7 @@ public final class PartitionScripts {
    * Returns the rules that drop the packets of a peer; if they reset connections, they let the
    * peer's own resets pass.
    */
-  private static String dropping(String peer, Manner manner) {
+  private static String dropRules(String peer, Manner manner) {
     return switch (manner) {
       case DROP, FLAP, DISCARD -> rule(peer, " -j DROP");
       case REJECT ->
@@ -187,15 +195,15 @@ public final class PartitionScripts {
   }
 
   /** Whether the output of {@link #remove()} still has a rule of Minos. */
-  static boolean isLeft(String printed) {
+  static boolean hasLeftovers(String printed) {
     return printed.contains(CHAIN) || printed.contains(CHAIN_OUT);
   }
 
   /**
    * Parses the output of {@link #read()}: the number of dropped packets from the node to clients.
    */
-  static Counter muted(String printed) {
-    Matcher line = MUTED.matcher(printed);
+  static Counter parseDropsToClients(String printed) {
+    Matcher line = OUTBOUND_DROP_COUNTER.matcher(printed);
     return line.find() ? new Counter(Long.parseLong(line.group(1)), true) : new Counter(0, false);
   }
 

@@ -18,12 +18,14 @@ record PartitionVerifier(List<Direction> directions) {
    * @param rejected packets that were answered by a reset
    */
   record Direction(String source, String target, long packets, boolean dropped, long rejected) {
-    String arrow() {
+    String label() {
       return source + " to " + target;
     }
   }
 
   /**
+   * Builds the directions from the packet counters.
+   *
    * @param addresses addresses of the nodes, and of clients if the grudge names them
    * @param counters counters by target and source address, since the rules were set
    */
@@ -36,19 +38,21 @@ record PartitionVerifier(List<Direction> directions) {
       for (String source : sources(nodes, addresses)) {
         if (!source.equals(target)) {
           String address = addresses.getOrDefault(source, "");
-          Counter seen =
+          Counter counter =
               counters.getOrDefault(target, Map.of()).getOrDefault(address, new Counter(0, false));
           directions.add(
-              new Direction(source, target, seen.packets(), seen.drops(), seen.rejected()));
+              new Direction(
+                  source, target, counter.packets(), counter.drops(), counter.rejected()));
         }
       }
     }
-    Map<String, Counter> muted = counters.getOrDefault(Grudge.CLIENTS, Map.of());
+    Map<String, Counter> dropsToClients = counters.getOrDefault(Grudge.CLIENTS, Map.of());
     for (String source : nodes) {
-      Counter seen = muted.get(addresses.getOrDefault(source, ""));
-      if (seen != null) {
+      Counter counter = dropsToClients.get(addresses.getOrDefault(source, ""));
+      if (counter != null) {
         directions.add(
-            new Direction(source, Grudge.CLIENTS, seen.packets(), seen.drops(), seen.rejected()));
+            new Direction(
+                source, Grudge.CLIENTS, counter.packets(), counter.drops(), counter.rejected()));
       }
     }
     return new PartitionVerifier(List.copyOf(directions));
@@ -64,23 +68,23 @@ record PartitionVerifier(List<Direction> directions) {
 
   /** The directions of links that are wrongly open or cut, or without proof: one line each. */
   List<String> unproven(Grudge grudge) {
-    return gaps(grudge).stream().map(Gap::text).toList();
+    return gaps(grudge).stream().map(ProofGap::text).toList();
   }
 
   /** What is wrong with one direction, and whether lost probes may explain it. */
-  private record Gap(String text, boolean lacksProbes) {}
+  private record ProofGap(String text, boolean lacksProbes) {}
 
-  private List<Gap> gaps(Grudge grudge) {
-    List<Gap> gaps = new ArrayList<>();
+  private List<ProofGap> gaps(Grudge grudge) {
+    List<ProofGap> gaps = new ArrayList<>();
     for (Direction direction : directions) {
       boolean cut = grudge.cuts(direction.source(), direction.target());
       if (direction.dropped() != cut) {
         String wrong = cut ? " should be cut but is open" : " is cut but should be open";
-        gaps.add(new Gap(direction.arrow() + wrong, false));
+        gaps.add(new ProofGap(direction.label() + wrong, false));
       } else if (direction.packets() <= 0) {
-        gaps.add(new Gap(direction.arrow() + ": no packet arrived", true));
+        gaps.add(new ProofGap(direction.label() + ": no packet arrived", true));
       } else if (cut && rejects(grudge, direction) && direction.rejected() <= 0) {
-        gaps.add(new Gap(direction.arrow() + ": no connection was reset", true));
+        gaps.add(new ProofGap(direction.label() + ": no connection was reset", true));
       }
     }
     return gaps;
@@ -88,7 +92,7 @@ record PartitionVerifier(List<Direction> directions) {
 
   /** The lines of {@link #unproven} as one message, with the remedy if probes were lost. */
   String failure(Grudge grudge) {
-    boolean lacksProbes = gaps(grudge).stream().anyMatch(Gap::lacksProbes);
+    boolean lacksProbes = gaps(grudge).stream().anyMatch(ProofGap::lacksProbes);
     return String.join("; ", unproven(grudge)) + (lacksProbes ? PartitionScripts.PROBE_HINT : "");
   }
 
@@ -105,9 +109,9 @@ record PartitionVerifier(List<Direction> directions) {
         String resets =
             rejects(grudge, direction) ? ", %d reset".formatted(direction.rejected()) : "";
         lines.add(
-            "%s: %d packets dropped%s".formatted(direction.arrow(), direction.packets(), resets));
+            "%s: %d packets dropped%s".formatted(direction.label(), direction.packets(), resets));
       } else {
-        open.add(direction.arrow());
+        open.add(direction.label());
       }
     }
     if (!open.isEmpty()) {

@@ -26,7 +26,7 @@ record Peers(List<HostNode> nodes) {
 
   /** The hosts whose servers are running or paused. */
   List<Host> alive() throws FaultNotInjected {
-    return ParallelTasks.each(
+    return ParallelTasks.map(
             nodes,
             FaultNotInjected.class,
             node -> node.state().isGone() ? Optional.<Host>empty() : Optional.of(node.host()))
@@ -36,24 +36,24 @@ record Peers(List<HostNode> nodes) {
   }
 
   /**
-   * The addresses that some nodes have in other networks. One that several have, as that of
-   * Docker's bridge, leads to none of them.
+   * Returns the addresses of the named nodes in other networks. Omits an address that several nodes
+   * have, such as that of Docker's bridge, because it reaches none of them.
    */
-  Set<String> furtherAddresses(Set<String> names) {
+  Set<String> secondaryAddresses(Set<String> names) {
     Map<String, Set<String>> byNode =
         all().stream().collect(Collectors.toMap(Host::name, Host::allAddresses));
-    List<String> taken =
+    List<String> usedAddresses =
         Stream.concat(
                 byNode.values().stream().flatMap(Set::stream),
                 all().stream().flatMap(host -> Stream.of(host.address(), host.clientAddress())))
             .toList();
     return names.stream()
         .flatMap(name -> byNode.getOrDefault(name, Set.of()).stream())
-        .filter(address -> Collections.frequency(taken, address) == 1)
+        .filter(address -> Collections.frequency(usedAddresses, address) == 1)
         .collect(Collectors.toCollection(TreeSet::new));
   }
 
-  /** Gives each of the {@link Host#destinations} of a node the value of its address. */
+  /** Copies the value for each node's address to all of the node's {@link Host#destinations}. */
   <V> Map<String, V> byDestination(Map<String, V> byAddress) {
     Map<String, V> values = new LinkedHashMap<>();
     for (Host host : all()) {
@@ -83,14 +83,14 @@ record Peers(List<HostNode> nodes) {
   }
 
   /**
-   * Runs a script that removes rules and then prints those that remain.
+   * Runs a script that removes rules and then prints the remaining rules.
    *
-   * @param isLeft whether such output shows any of those
+   * @param hasLeftovers whether the output still lists a rule that should be gone
    */
-  static void removeRules(Host host, String script, Predicate<String> isLeft)
+  static void removeRules(Host host, String script, Predicate<String> hasLeftovers)
       throws FaultNotInjected {
     String left = run(host, script);
-    if (isLeft.test(left)) {
+    if (hasLeftovers.test(left)) {
       throw new FaultNotInjected(host.name() + " still has rules of Minos: " + left.strip());
     }
   }
@@ -101,7 +101,7 @@ record Peers(List<HostNode> nodes) {
    * @param script prints the address of each peer and the microseconds of a round trip
    * @param wantedMillis the delay by the address of the peer
    */
-  List<String> delays(Host host, String script, ToLongFunction<String> wantedMillis)
+  List<String> measureDelays(Host host, String script, ToLongFunction<String> wantedMillis)
       throws FaultNotInjected {
     List<String> lines = new ArrayList<>();
     for (String line : run(host, script).lines().toList()) {
@@ -118,8 +118,9 @@ record Peers(List<HostNode> nodes) {
   }
 
   /** Performs a task on all these hosts concurrently; returns the results in their order. */
-  static <R> List<R> each(List<Host> hosts, ParallelTasks.Work<Host, R, FaultNotInjected> task)
+  static <R> List<R> mapInParallel(
+      List<Host> hosts, ParallelTasks.Work<Host, R, FaultNotInjected> task)
       throws FaultNotInjected {
-    return ParallelTasks.each(hosts, FaultNotInjected.class, task);
+    return ParallelTasks.map(hosts, FaultNotInjected.class, task);
   }
 }

@@ -26,16 +26,16 @@ final class RelayInsertionScripts {
    */
   private static final int PORT = 65100;
 
-  private static final int ORDERS_PORT = PORT + 1;
+  private static final int CONTROL_PORT = PORT + 1;
 
   /** The source ports of the relay's own connections; see relay.pl. */
-  private static final String OWN_PORTS = "61000:64999";
+  private static final String RELAY_SOURCE_PORTS = "61000:64999";
 
   /**
    * The factor that raises the probability for connections, because a link has fewer connections
    * than packets.
    */
-  private static final int CONNECTIONS_MORE = 3;
+  private static final int CONNECTION_PROBABILITY_FACTOR = 3;
 
   private static final Pattern COUNTS =
       Pattern.compile(
@@ -47,19 +47,24 @@ final class RelayInsertionScripts {
   /**
    * Statistics of a relay for one peer.
    *
-   * @param twice number of duplicated connections
-   * @param forth bytes to the peer
-   * @param back bytes from the peer
-   * @param swallowed bytes that it discarded
-   * @param silenced closed connections whose other end was not notified
+   * @param duplicated number of duplicated connections
+   * @param outbound bytes to the peer
+   * @param inbound bytes from the peer
+   * @param discardedBytes bytes that it discarded
+   * @param silentCloses closed connections whose other end was not notified
    */
-  record Carried(
-      long connections, long twice, long forth, long back, long swallowed, long silenced) {
-    boolean met(Trouble trouble) {
+  record RelayStats(
+      long connections,
+      long duplicated,
+      long outbound,
+      long inbound,
+      long discardedBytes,
+      long silentCloses) {
+    boolean showsEffectOf(Trouble trouble) {
       return switch (trouble) {
         case DELAY -> connections > 0;
-        case DUPLICATE -> twice > 0;
-        case HALF_OPEN -> swallowed + silenced > 0;
+        case DUPLICATE -> duplicated > 0;
+        case HALF_OPEN -> discardedBytes + silentCloses > 0;
         case LOSS, REORDER, CORRUPT, RATE, HOLD -> false;
       };
     }
@@ -67,33 +72,34 @@ final class RelayInsertionScripts {
     @Override
     public String toString() {
       return "%d connections (%d duplicated), %d bytes to the peer, %d back, %d discarded"
-          .formatted(connections, twice, forth, back, swallowed);
+          .formatted(connections, duplicated, outbound, inbound, discardedBytes);
     }
   }
 
   /** How strongly to disturb packets in each direction between a node and a peer. */
-  record Ways(long forth, long back) {}
+  record LinkAmounts(long outbound, long inbound) {}
 
   /**
    * The command that starts the relay of a node.
    *
    * @param program the text of relay.pl
-   * @param ways amounts by the peer's address
+   * @param amountsByPeer amounts by the peer's address
    */
-  static List<String> command(String program, Trouble trouble, Map<String, Ways> ways, int chance) {
+  static List<String> command(
+      String program, Trouble trouble, Map<String, LinkAmounts> amountsByPeer, int seed) {
     List<String> words =
-        new ArrayList<>(
-            List.of("perl", "-e", program, String.valueOf(PORT), String.valueOf(chance)));
-    ways.forEach((peer, way) -> words.add(argument(trouble, peer, way)));
+        new ArrayList<>(List.of("perl", "-e", program, String.valueOf(PORT), String.valueOf(seed)));
+    amountsByPeer.forEach((peer, amounts) -> words.add(argument(trouble, peer, amounts)));
     return words;
   }
 
-  private static String argument(Trouble trouble, String peer, Ways way) {
-    long most = Math.max(way.forth(), way.back());
+  private static String argument(Trouble trouble, String peer, LinkAmounts amounts) {
+    long maxAmount = Math.max(amounts.outbound(), amounts.inbound());
     return switch (trouble) {
-      case DELAY -> "%s:%d:0:0:0".formatted(peer, most);
-      case DUPLICATE -> "%s:0:%d:0:0".formatted(peer, Math.min(1000, CONNECTIONS_MORE * most));
-      case HALF_OPEN -> "%s:0:0:%d:%d".formatted(peer, way.forth(), way.back());
+      case DELAY -> "%s:%d:0:0:0".formatted(peer, maxAmount);
+      case DUPLICATE ->
+          "%s:0:%d:0:0".formatted(peer, Math.min(1000, CONNECTION_PROBABILITY_FACTOR * maxAmount));
+      case HALF_OPEN -> "%s:0:0:%d:%d".formatted(peer, amounts.outbound(), amounts.inbound());
       case LOSS, REORDER, CORRUPT, RATE, HOLD ->
           throw new IllegalArgumentException("the relay does not support " + trouble);
     };
@@ -108,7 +114,7 @@ final class RelayInsertionScripts {
     done
     echo 'the relay does not respond'; exit 1
     """
-        .formatted(ORDERS_PORT);
+        .formatted(CONTROL_PORT);
   }
 
   /** Redirects all new connections to these peers to the relay. */
@@ -117,10 +123,10 @@ final class RelayInsertionScripts {
     StringBuilder filter = new StringBuilder();
     for (String peer : peers) {
       String to = "-A " + CHAIN + " -p tcp -d " + peer;
-      nat.append(to).append(" --sport ").append(OWN_PORTS).append(" -j RETURN\n");
+      nat.append(to).append(" --sport ").append(RELAY_SOURCE_PORTS).append(" -j RETURN\n");
       nat.append(to).append(" -j REDIRECT --to-ports ").append(PORT).append('\n');
-      filter.append(to).append(" --sport ").append(OWN_PORTS).append(" -j RETURN\n");
-      filter.append(to).append(" --dport ").append(OWN_PORTS).append(" -j RETURN\n");
+      filter.append(to).append(" --sport ").append(RELAY_SOURCE_PORTS).append(" -j RETURN\n");
+      filter.append(to).append(" --dport ").append(RELAY_SOURCE_PORTS).append(" -j RETURN\n");
       filter.append(to).append(" -j REJECT --reject-with tcp-reset\n");
     }
     return """
@@ -167,7 +173,7 @@ final class RelayInsertionScripts {
 
   /** Prints all statistics; fails if no relay responds. */
   static String read() {
-    return order("read");
+    return controlScript("read");
   }
 
   /** Ends the relay and removes its rules, then prints all remaining rules. */
@@ -186,28 +192,29 @@ final class RelayInsertionScripts {
     { : >/dev/tcp/127.0.0.1/%3$d; } 2>/dev/null && echo %1$s still relays
     true
     """
-        .formatted(CHAIN, order("end").strip(), PORT);
+        .formatted(CHAIN, controlScript("end").strip(), PORT);
   }
 
-  private static String order(String word) {
-    return "exec 3<>/dev/tcp/127.0.0.1/%d && echo %s >&3 && cat <&3\n".formatted(ORDERS_PORT, word);
+  private static String controlScript(String word) {
+    return "exec 3<>/dev/tcp/127.0.0.1/%d && echo %s >&3 && cat <&3\n"
+        .formatted(CONTROL_PORT, word);
   }
 
-  static boolean isLeft(String printed) {
+  static boolean hasLeftovers(String printed) {
     return printed.contains(CHAIN);
   }
 
   /** Parses the output of {@link #read()}: the statistics for each peer, by its address. */
-  static Map<String, Carried> carried(String printed) {
-    Map<String, Carried> carried = new LinkedHashMap<>();
+  static Map<String, RelayStats> parseStats(String printed) {
+    Map<String, RelayStats> stats = new LinkedHashMap<>();
     Matcher line = COUNTS.matcher(printed);
     while (line.find()) {
       long[] counts =
           IntStream.rangeClosed(2, 7).mapToObj(line::group).mapToLong(Long::parseLong).toArray();
-      carried.put(
+      stats.put(
           line.group(1),
-          new Carried(counts[1], counts[5], counts[2], counts[0], counts[4], counts[3]));
+          new RelayStats(counts[1], counts[5], counts[2], counts[0], counts[4], counts[3]));
     }
-    return carried;
+    return stats;
   }
 }

@@ -16,23 +16,25 @@ import minos.cluster.FaultNotInjected;
 import minos.local.CommandResult;
 
 /**
- * Finds a server that somebody else runs on a host, and tells which faults would miss it.
+ * Finds a server that somebody else runs on a host, and reports which faults would miss it.
  *
- * @param address at which clients reach it; empty for the current one of the host
- * @param port the first of its ports
+ * @param address the address that clients use; empty for the host's current address
+ * @param port the server's first port
  */
 record AttachedServer(RemoteHost host, Optional<String> address, int port) {
   /** Programs that hold a port of the host for a container, while the kernel forwards it. */
   private static final Set<String> FORWARDERS = Set.of("docker-proxy", "dockerd", "conmon");
 
-  /** Programs that carry the connections of a container without root. */
+  /** Programs that proxy the connections of a rootless container. */
   private static final Pattern PROXIES = Pattern.compile("rootless.*|slirp4netns|pas(ta|st).*");
 
   private record Listener(String pid, String program) {}
 
-  /** Makes its process the one that gets signals; returns why a pause would miss the server. */
+  /**
+   * Makes the server's process the target of signals; returns why a pause would miss the server.
+   */
   Optional<String> pauseObstacle() throws FaultNotInjected {
-    Optional<Listener> found = listener();
+    Optional<Listener> found = attachToListener();
     // Process 1 ignores the signal.
     if (found.filter(it -> !it.pid.equals("1")).isEmpty()) {
       return Optional.of(
@@ -42,40 +44,43 @@ record AttachedServer(RemoteHost host, Optional<String> address, int port) {
     return found
         .map(Listener::program)
         .filter(program -> FORWARDERS.contains(program) || PROXIES.matcher(program).matches())
-        .map(program -> forwarded(port, "belongs to " + program));
+        .map(program -> forwardedPortMessage(port, "belongs to " + program));
   }
 
-  /** Why the packets of the server do not pass the rules and queues of Minos. */
+  /**
+   * Returns why the server's packets would bypass the rules and queues of Minos; empty if they
+   * would not.
+   */
   Optional<String> networkObstacle(Collection<Integer> ports) throws FaultNotInjected {
     String rules = host.run("iptables -w -t nat -S").output();
     for (int each : ports) {
-      if (rules.lines().anyMatch(rule -> translates(rule, each))) {
-        return Optional.of(forwarded(each, "is forwarded by a DNAT rule"));
+      if (rules.lines().anyMatch(rule -> isDnatFor(rule, each))) {
+        return Optional.of(forwardedPortMessage(each, "is forwarded by a DNAT rule"));
       }
     }
-    Optional<Listener> found = listener();
+    Optional<Listener> found = attachToListener();
     return found.isEmpty()
-        ? Optional.of(forwarded(port, "belongs to no process there"))
+        ? Optional.of(forwardedPortMessage(port, "belongs to no process there"))
         : found
             .map(Listener::program)
             .filter(FORWARDERS::contains)
-            .map(program -> forwarded(port, "belongs to " + program));
+            .map(program -> forwardedPortMessage(port, "belongs to " + program));
   }
 
-  private boolean translates(String rule, int to) {
-    return rule.contains(" --dport " + to + " ")
+  private boolean isDnatFor(String rule, int targetPort) {
+    return rule.contains(" --dport " + targetPort + " ")
         && rule.contains(" -j DNAT")
         && (!rule.matches(".*[^!] -d \\S+/32 .*")
             || Stream.concat(address.stream(), Stream.of(host.address()))
                 .anyMatch(own -> rule.contains(" -d " + own + "/32 ")));
   }
 
-  private String forwarded(int which, String how) {
+  private String forwardedPortMessage(int forwardedPort, String reason) {
     return "port %d of %s %s, so the fault would miss the server; run its container with --network host, or define the fault in 'faults'"
-        .formatted(which, host.name(), how);
+        .formatted(forwardedPort, host.name(), reason);
   }
 
-  private Optional<Listener> listener() throws FaultNotInjected {
+  private Optional<Listener> attachToListener() throws FaultNotInjected {
     String sockets =
         addresses().stream()
             .map(each -> "%s:%04X".formatted(each, port))
@@ -87,13 +92,16 @@ record AttachedServer(RemoteHost host, Optional<String> address, int port) {
         : Optional.empty();
   }
 
-  /** Where it may listen, the most specific first; other servers may have the port elsewhere. */
+  /**
+   * The addresses on which the server may listen, most specific first; other servers may use the
+   * same port on other addresses.
+   */
   private List<String> addresses() throws FaultNotInjected {
-    String named = address.orElse(host.address());
+    String hostName = address.orElse(host.address());
     try {
-      List<InetAddress> all = new ArrayList<>(List.of(InetAddress.getAllByName(named)));
-      if (!named.matches("[0-9.]+|.*:.*")) {
-        // The name may stand for a public address, which the machine does not see.
+      List<InetAddress> all = new ArrayList<>(List.of(InetAddress.getAllByName(hostName)));
+      if (!hostName.matches("[0-9.]+|.*:.*")) {
+        // The name may resolve to a public address, which the machine does not see.
         all.add(InetAddress.getByName(host.address()));
       }
       return Stream.concat(
@@ -101,7 +109,7 @@ record AttachedServer(RemoteHost host, Optional<String> address, int port) {
               Stream.of("0".repeat(8), "0".repeat(32)))
           .toList();
     } catch (UnknownHostException e) {
-      throw new FaultNotInjected(host.name() + ": the address " + named + " is unknown", e);
+      throw new FaultNotInjected(host.name() + ": the address " + hostName + " is unknown", e);
     }
   }
 

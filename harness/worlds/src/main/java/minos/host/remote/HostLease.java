@@ -15,11 +15,11 @@ import minos.time.Polling;
  * lease ends, or Minos has been silent for too long.
  */
 final class HostLease {
-  static final Duration SILENCE_MAX = Duration.ofSeconds(20);
+  static final Duration HEARTBEAT_TIMEOUT = Duration.ofSeconds(20);
 
   private static final MinosLog LOG = MinosLog.of(HostLease.class);
-  private static final Duration BEAT = Duration.ofSeconds(1);
-  private static final Duration LIMIT = Duration.ofSeconds(40);
+  private static final Duration HEARTBEAT_INTERVAL = Duration.ofSeconds(1);
+  private static final Duration GUARD_TIMEOUT = Duration.ofSeconds(40);
 
   private final String name = "lease-" + UniqueNumber.next();
   private final String folder;
@@ -27,19 +27,21 @@ final class HostLease {
   private volatile boolean isOver;
 
   /**
+   * Acquires the lease and starts the guard.
+   *
    * @param keepsData whether the same run had a lease before, as when a machine returns after a
    *     power loss
    */
   HostLease(RemoteAccess access, String folder, boolean keepsData) throws FaultNotInjected {
     this.folder = folder;
     this.guard = new ProgramDialogue(access.asRoot(RemoteHost.ENVIRONMENT + script(keepsData)));
-    ProgramDialogue.Answer answer = guard.await("minos: leased", LIMIT);
+    ProgramDialogue.Answer answer = guard.await("minos: leased", GUARD_TIMEOUT);
     if (answer.line().isEmpty()) {
       guard.close();
       throw new FaultNotInjected(answer.lastLine());
     }
-    unhealed(answer).ifPresent(line -> LOG.warn("an earlier run has left this: {}", line));
-    Thread.ofPlatform().daemon().name("minos-lease").start(this::beat);
+    firstLeftover(answer).ifPresent(line -> LOG.warn("an earlier run has left this: {}", line));
+    Thread.ofPlatform().daemon().name("minos-lease").start(this::sendHeartbeats);
   }
 
   /** The guard gets a session of its own, so that it outlives the shell and keeps the lock. */
@@ -58,22 +60,25 @@ final class HostLease {
     """
         .formatted(
             folder,
-            ShellText.word(BundledText.of(HostLease.class, "node.sh")),
-            ShellText.word(HostNetwork.removal()),
+            ShellText.quote(BundledText.of(HostLease.class, "node.sh")),
+            ShellText.quote(HostNetwork.removalScript()),
             keepsData ? "same-run" : "new-run",
             name,
-            SILENCE_MAX.toSeconds(),
+            HEARTBEAT_TIMEOUT.toSeconds(),
             UniqueNumber.next());
   }
 
-  private void beat() {
+  private void sendHeartbeats() {
     while (!isOver && guard.isAlive()) {
       guard.send("\n");
-      Polling.pause(BEAT);
+      Polling.pause(HEARTBEAT_INTERVAL);
     }
   }
 
-  /** A script that does nothing once the guard has begun to heal, and that the guard waits for. */
+  /**
+   * Wraps a script so that it does not start once the guard has begun to heal, and so that the
+   * guard waits for it to finish.
+   */
   String guarded(String script) {
     return """
     { exec 9<%1$s; } 2>/dev/null && flock -s 9 && [ -e %1$s ] ||
@@ -88,25 +93,25 @@ final class HostLease {
     return folder + "/" + name;
   }
 
-  /** Lets the guard heal now; returns what may remain. */
+  /** Ends the lease, so that the guard heals the host; returns a message if faults may remain. */
   Optional<String> end() {
     isOver = true;
     guard.endInput();
-    ProgramDialogue.Answer answer = guard.await("minos: ended", LIMIT);
+    ProgramDialogue.Answer answer = guard.await("minos: ended", GUARD_TIMEOUT);
     guard.close();
     if (answer.line().isEmpty()) {
       return Optional.of(
           "it does not answer; it heals itself %d s after it last heard from Minos"
-              .formatted(SILENCE_MAX.toSeconds()));
+              .formatted(HEARTBEAT_TIMEOUT.toSeconds()));
     }
-    return unhealed(answer).map(line -> "it is not healed: " + line);
+    return firstLeftover(answer).map(line -> "it is not healed: " + line);
   }
 
-  private static Optional<String> unhealed(ProgramDialogue.Answer answer) {
+  private static Optional<String> firstLeftover(ProgramDialogue.Answer answer) {
     return answer
         .before()
         .lines()
-        .filter(line -> HostNetwork.isLeft(line) || line.startsWith("minos: "))
+        .filter(line -> HostNetwork.hasLeftovers(line) || line.startsWith("minos: "))
         .findFirst();
   }
 

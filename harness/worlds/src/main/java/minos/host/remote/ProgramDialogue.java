@@ -15,19 +15,21 @@ import java.util.concurrent.TimeUnit;
 import minos.cluster.FaultNotInjected;
 import minos.local.LocalProgram;
 
-/** A program that stays open, and whose output is read up to certain lines. */
+/** A long-running child process that receives input and whose output is read up to marker lines. */
 public final class ProgramDialogue implements AutoCloseable {
   private final Process process;
 
-  /** Empty marks the end. */
+  /** The output lines; an empty Optional marks the end of the stream. */
   private final BlockingQueue<Optional<String>> lines = new LinkedBlockingQueue<>();
 
   /**
-   * @param before the output up to the wanted line
-   * @param line empty if the program has ended, or the time was up
+   * The output up to a marker line.
+   *
+   * @param before the output before the marker line
+   * @param line the marker line; empty if the program has ended or the wait timed out
    */
   public record Answer(String before, Optional<String> line) {
-    /** The last thing that it said, for a message. */
+    /** The last line of the preceding output, for an error message. */
     public String lastLine() {
       return before.strip().lines().reduce((first, second) -> second).orElse("no answer");
     }
@@ -56,7 +58,9 @@ public final class ProgramDialogue implements AutoCloseable {
     return process.isAlive();
   }
 
-  /** If that fails, the next {@link #await} says why. */
+  /**
+   * Writes to the program's input. If the write fails, the next {@link #await} returns the reason.
+   */
   public void send(String text) {
     try {
       process.getOutputStream().write(text.getBytes(StandardCharsets.UTF_8));
@@ -75,15 +79,15 @@ public final class ProgramDialogue implements AutoCloseable {
   }
 
   /**
-   * Reads up to a line with this beginning.
+   * Reads up to a line with this prefix.
    *
-   * @param silence the longest wait for any one line
+   * @param lineTimeout the timeout for each line
    */
-  public Answer await(String beginning, Duration silence) {
+  public Answer await(String prefix, Duration lineTimeout) {
     List<String> before = new ArrayList<>();
     try {
-      for (Optional<String> line = next(silence); line.isPresent(); line = next(silence)) {
-        if (line.get().startsWith(beginning)) {
+      for (Optional<String> line = next(lineTimeout); line.isPresent(); line = next(lineTimeout)) {
+        if (line.get().startsWith(prefix)) {
           return new Answer(String.join("\n", before), line);
         }
         before.add(line.get());

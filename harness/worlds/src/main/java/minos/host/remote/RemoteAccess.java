@@ -7,10 +7,10 @@ import minos.local.CommandResult;
 import minos.local.LocalProgram;
 import minos.local.ShellText;
 
-/** The way to a host: all that a world has to provide for it. */
+/** Runs commands on a remote host. A world has to provide nothing else for such a host. */
 public interface RemoteAccess {
   /**
-   * The program of this machine that runs a bash script there as root, and passes on its input and
+   * Returns a local command that runs a bash script on the host as root, and forwards its input and
    * output.
    */
   LocalProgram asRoot(String script);
@@ -18,13 +18,13 @@ public interface RemoteAccess {
   /** See {@link minos.host.Host#runBesideServer}. */
   CommandResult runBesideServer(Duration limit, List<String> words);
 
-  /** Whether the server has other files and programs than the scripts of {@link #asRoot}. */
+  /** Whether the server sees different files and programs than the scripts of {@link #asRoot}. */
   default boolean hasServerContainer() {
     return false;
   }
 
-  /** The path under which scripts find a file that the server has under this one. */
+  /** Translates a path as the server sees it to the path that scripts must use. */
   default String pathOf(Path file) {
-    return ShellText.word(file.toString());
+    return ShellText.quote(file.toString());
   }
 }

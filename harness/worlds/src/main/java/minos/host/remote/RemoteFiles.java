@@ -14,19 +14,24 @@ import minos.host.cluster.FileGlob;
 /**
  * The files of a server on a {@link RemoteHost}.
  *
- * @param scratch a file of this machine for what is sent and fetched
+ * @param scratch a local temporary file for uploads and downloads
  */
 record RemoteFiles(RemoteHost host, ServerLaunch launch, Path scratch) implements StoredFiles {
-  private static final long BYTES_MAX = 256L << 20;
+  private static final long MAX_FILE_BYTES = 256L << 20;
 
   @Override
   public List<String> list(Kind kind) throws FaultNotInjected {
-    return below(launch.data()).stream().filter(name -> launch.layout().test(kind, name)).toList();
+    return listFilesUnder(launch.data()).stream()
+        .filter(name -> launch.layout().test(kind, name))
+        .toList();
   }
 
-  /** Without links, which may point to any file. A running server may remove files meanwhile. */
-  private List<String> below(Path folder) throws FaultNotInjected {
-    return host.output(
+  /**
+   * Lists the files under a folder, except symbolic links, which may point to any file. A running
+   * server may remove files meanwhile.
+   */
+  private List<String> listFilesUnder(Path folder) throws FaultNotInjected {
+    return host.runOrFail(
             "find " + host.access().pathOf(folder) + " -type f -printf '%P\\n' 2>/dev/null; true")
         .lines()
         .sorted()
@@ -39,7 +44,7 @@ record RemoteFiles(RemoteHost host, ServerLaunch launch, Path scratch) implement
 
   @Override
   public byte[] read(String name) throws FaultNotInjected {
-    if (Long.parseLong(host.output("stat -c %s " + path(name))) > BYTES_MAX) {
+    if (Long.parseLong(host.runOrFail("stat -c %s " + path(name))) > MAX_FILE_BYTES) {
       throw new FaultNotInjected("file " + name + " has more than 256 MB; leave it out of 'files'");
     }
     // Logs are often preallocated, and then mostly zeros.
@@ -66,24 +71,24 @@ record RemoteFiles(RemoteHost host, ServerLaunch launch, Path scratch) implement
 
   @Override
   public void truncate(String name, long size) throws FaultNotInjected {
-    host.output("truncate -s %d %s && sync %2$s".formatted(size, path(name)));
+    host.runOrFail("truncate -s %d %s && sync %2$s".formatted(size, path(name)));
   }
 
   @Override
   public int wipe() throws FaultNotInjected {
-    int files = below(launch.data()).size();
-    host.output("find " + host.access().pathOf(launch.data()) + " -mindepth 1 -delete");
+    int files = listFilesUnder(launch.data()).size();
+    host.runOrFail("find " + host.access().pathOf(launch.data()) + " -mindepth 1 -delete");
     return files;
   }
 
   /**
-   * Writes the files of the launch, for the owner of the data folder. Those that exist stay as they
-   * are, since the server may have changed them.
+   * Uploads the files that the launch lists, with the same owner as the data folder. Existing files
+   * are kept, since the server may have changed them.
    *
-   * @param isNewHost whether the files outside the data folder are those of an image, and are
+   * @param isNewHost whether existing files outside the data folder come from an image, and must be
    *     replaced
    */
-  void give(boolean isNewHost) throws FaultNotInjected {
+  void uploadLaunchFiles(boolean isNewHost) throws FaultNotInjected {
     for (ServerFile file : launch.files()) {
       String path = host.access().pathOf(file.path());
       if ((isNewHost && !file.path().startsWith(launch.data()))
@@ -116,9 +121,10 @@ record RemoteFiles(RemoteHost host, ServerLaunch launch, Path scratch) implement
     for (FileGlob pattern : launch.logs()) {
       Path root = pattern.root();
       boolean isFile = host.run("test -f " + host.access().pathOf(root)).succeeded();
-      for (Path file : isFile ? List.of(root) : below(root).stream().map(root::resolve).toList()) {
+      for (Path file :
+          isFile ? List.of(root) : listFilesUnder(root).stream().map(root::resolve).toList()) {
         if (pattern.matches(file)) {
-          Path target = folder.resolve(pattern.collected(file));
+          Path target = folder.resolve(pattern.relativeCopyPath(file));
           Files.createDirectories(target.getParent());
           host.download("cat " + host.access().pathOf(file), target);
         }

@@ -20,11 +20,11 @@ import minos.time.WallClock;
  * HostLease}. It needs bash 5, coreutils and util-linux.
  */
 public final class RemoteHost implements Host {
-  /** Precedes all scripts; logins often lack the folders with iptables and tc. */
+  /** Precedes all scripts; the PATH of a login often lacks the folders with iptables and tc. */
   public static final String ENVIRONMENT = "export PATH=$PATH:/usr/sbin:/sbin\n";
 
-  private static final Duration LIMIT = Duration.ofSeconds(20);
-  private static final Duration TRANSFER_LIMIT = Duration.ofMinutes(10);
+  private static final Duration COMMAND_TIMEOUT = Duration.ofSeconds(20);
+  private static final Duration TRANSFER_TIMEOUT = Duration.ofMinutes(10);
   private static final int CLOCK_READINGS = 5;
 
   private final String name;
@@ -49,7 +49,9 @@ public final class RemoteHost implements Host {
   private record Connection(HostLease lease, RemoteShells shells) {}
 
   /**
-   * @param folder that will hold all that the run has there; a plain word for a shell
+   * Creates a host that is not connected yet.
+   *
+   * @param folder the remote folder for all files of the run; must need no shell quoting
    */
   public RemoteHost(String name, String folder, RemoteAccess access) {
     this.name = name;
@@ -57,13 +59,13 @@ public final class RemoteHost implements Host {
     this.access = access;
   }
 
-  /** Takes the lease. Only the first time removes data that an earlier run has left. */
-  public void connect(Addresses found) throws FaultNotInjected {
+  /** Acquires the lease. Only the first call removes data that an earlier run has left. */
+  public void connect(Addresses newAddresses) throws FaultNotInjected {
     connection =
         Optional.of(
             new Connection(
                 new HostLease(access, folder, addresses.isPresent()), new RemoteShells(access)));
-    addresses = Optional.of(found);
+    addresses = Optional.of(newAddresses);
     allAddresses =
         Pattern.compile(" inet6? ([0-9a-f.:]+)")
             .matcher(run("ip -o address show scope global").output())
@@ -76,15 +78,15 @@ public final class RemoteHost implements Host {
     return connection.isPresent();
   }
 
-  /** Ends the lease, which heals the host; returns what may remain there. */
+  /** Ends the lease, which heals the host; returns a message if faults may remain. */
   public Optional<String> release() {
-    Optional<String> left = connection.flatMap(it -> it.lease.end());
-    forget();
-    return left;
+    Optional<String> leftovers = connection.flatMap(it -> it.lease.end());
+    disconnect();
+    return leftovers;
   }
 
   /** Closes the connection to a host that is gone. */
-  public void forget() {
+  public void disconnect() {
     connection.ifPresent(it -> {
       it.lease.abandon();
       it.shells.close();
@@ -142,7 +144,7 @@ public final class RemoteHost implements Host {
 
   @Override
   public CommandResult run(String script) throws FaultNotInjected {
-    return run(LIMIT, script);
+    return run(COMMAND_TIMEOUT, script);
   }
 
   public CommandResult run(Duration limit, String script) throws FaultNotInjected {
@@ -159,11 +161,11 @@ public final class RemoteHost implements Host {
   }
 
   /** Runs a script that must succeed, and returns what it has printed. */
-  public String output(String script) throws FaultNotInjected {
-    return require(run(script)).strip();
+  public String runOrFail(String script) throws FaultNotInjected {
+    return requireSuccess(run(script)).strip();
   }
 
-  private String require(CommandResult result) throws FaultNotInjected {
+  private String requireSuccess(CommandResult result) throws FaultNotInjected {
     if (!result.succeeded()) {
       throw new FaultNotInjected(name + ": a command " + result.failure());
     }
@@ -172,7 +174,7 @@ public final class RemoteHost implements Host {
 
   /** Calls a function of {@code node.sh}. */
   public String control(String call) throws FaultNotInjected {
-    return output(controlCommand(call));
+    return runOrFail(controlCommand(call));
   }
 
   /** The command that calls a function of {@code node.sh}. */
@@ -197,7 +199,7 @@ public final class RemoteHost implements Host {
 
   private void transfer(String script, Optional<Path> input, Optional<Path> output)
       throws FaultNotInjected {
-    require(access.asRoot(guarded(script)).transfer(TRANSFER_LIMIT, input, output));
+    requireSuccess(access.asRoot(guarded(script)).runRedirected(TRANSFER_TIMEOUT, input, output));
   }
 
   /** The program that prints the output of the server until the lease ends. */
@@ -224,24 +226,25 @@ public final class RemoteHost implements Host {
 
   @Override
   public void launch(List<String> words) throws FaultNotInjected {
-    output("setsid " + ShellText.words(words) + " >/dev/null 2>&1 9>&- &");
+    runOrFail("setsid " + ShellText.quoteAll(words) + " >/dev/null 2>&1 9>&- &");
   }
 
   @Override
-  public void put(String into, String file, String text) throws FaultNotInjected {
-    output("printf %%s %s >%s".formatted(ShellText.word(text), ShellText.word(into + "/" + file)));
+  public void writeFile(String into, String file, String text) throws FaultNotInjected {
+    runOrFail(
+        "printf %%s %s >%s".formatted(ShellText.quote(text), ShellText.quote(into + "/" + file)));
   }
 
-  /** Whether it can open a connection to a port. */
+  /** Whether this host can open a TCP connection to an address and port. */
   public boolean reaches(String address, int port) {
     return succeeds("timeout 1 bash -c '</dev/tcp/%s/%d'".formatted(address, port));
   }
 
-  /** Whether an address, or the one that a name stands for there, is its own. */
+  /** Whether an address, or a name as this host resolves it, belongs to this host. */
   public boolean owns(String address) {
     return succeeds(
         "ip route get $(getent ahosts %s | sed 's/ .*//;q') | grep -q '^local '"
-            .formatted(ShellText.word(address)));
+            .formatted(ShellText.quote(address)));
   }
 
   private boolean succeeds(String script) {
@@ -252,17 +255,20 @@ public final class RemoteHost implements Host {
     }
   }
 
-  /** How far its clock is ahead of this machine's, by the quickest of some readings. */
+  /**
+   * Measures how far the host's clock is ahead of the local clock, using the reading with the
+   * shortest round trip.
+   */
   public long clockOffsetMillis() throws FaultNotInjected {
     long quickest = Long.MAX_VALUE;
     long offset = 0;
     for (int reading = 0; reading < CLOCK_READINGS; reading++) {
       long before = WallClock.now().toEpochMilli();
-      long there = Long.parseLong(output("echo ${EPOCHREALTIME/[.,]/}")) / 1000;
-      long took = WallClock.now().toEpochMilli() - before;
-      if (took < quickest) {
-        quickest = took;
-        offset = there - before - took / 2;
+      long remoteMillis = Long.parseLong(runOrFail("echo ${EPOCHREALTIME/[.,]/}")) / 1000;
+      long roundTripMillis = WallClock.now().toEpochMilli() - before;
+      if (roundTripMillis < quickest) {
+        quickest = roundTripMillis;
+        offset = remoteMillis - before - roundTripMillis / 2;
       }
     }
     return offset;

@@ -19,22 +19,25 @@ public class RemoteNode extends HostNode {
   private volatile Optional<AttachedServer> attached = Optional.empty();
 
   /**
-   * @param local a folder of this machine for its temporary files
+   * Creates a node on a host.
+   *
+   * @param localFolder a local folder for the node's temporary files
    */
-  public RemoteNode(RemoteHost host, Path local) throws IOException {
-    this(host, new RemoteOutput(host, local.resolve(host.name() + ".log")), local);
+  public RemoteNode(RemoteHost host, Path localFolder) throws IOException {
+    this(host, new RemoteOutput(host, localFolder.resolve(host.name() + ".log")), localFolder);
   }
 
-  private RemoteNode(RemoteHost host, RemoteOutput output, Path local) {
-    this(host, output, new RemoteProcess(host, output), local);
+  private RemoteNode(RemoteHost host, RemoteOutput output, Path localFolder) {
+    this(host, output, new RemoteProcess(host, output), localFolder);
   }
 
-  private RemoteNode(RemoteHost host, RemoteOutput output, RemoteProcess process, Path local) {
+  private RemoteNode(
+      RemoteHost host, RemoteOutput output, RemoteProcess process, Path localFolder) {
     super(host, process);
     this.remote = host;
     this.output = output;
     this.process = process;
-    this.scratch = local.resolve(host.name() + ".file");
+    this.scratch = localFolder.resolve(host.name() + ".file");
   }
 
   @Override
@@ -52,13 +55,15 @@ public class RemoteNode extends HostNode {
   @Override
   public synchronized void start() throws FaultNotInjected {
     if (!isAttached() && state() == State.GONE) {
-      storedFiles().give(isNewHost);
+      storedFiles().uploadLaunchFiles(isNewHost);
       isNewHost = false;
     }
     super.start();
   }
 
-  /** Whoever runs an attached server may have restarted it. */
+  /**
+   * Looks up the process of an attached server again, because its operator may have restarted it.
+   */
   @Override
   public void pause() throws FaultNotInjected {
     Optional<String> obstacle =
@@ -69,18 +74,18 @@ public class RemoteNode extends HostNode {
     super.pause();
   }
 
-  /** Sets how it is started from now on. */
-  public void use(ServerLaunch launch) {
-    process.use(launch);
+  /** Sets how the server is started from now on. */
+  public void setLaunch(ServerLaunch launch) {
+    process.setLaunch(launch);
   }
 
   public boolean isAttached() {
     return process.launch().isEmpty();
   }
 
-  /** Sets where its server, which somebody else runs, listens. */
+  /** Attaches this node to an externally managed server that listens at this address and port. */
   AttachedServer attach(String address, int port) {
-    // The address of a pod changes when that is deleted.
+    // The address of a pod changes when the pod is deleted.
     Optional<String> fixed = Optional.of(address).filter(it -> !it.equals(remote.address()));
     attached = Optional.of(new AttachedServer(remote, fixed, port));
     return attached.get();
@@ -108,7 +113,7 @@ public class RemoteNode extends HostNode {
         scratch);
   }
 
-  /** Waits until its output has arrived, and copies it and its log files. */
+  /** Waits until the server's output has arrived, and copies the output and the log files. */
   public void collectLogs(Path folder) throws IOException, FaultNotInjected {
     if (!isAttached()) {
       output.collect(Files.createDirectories(folder));
@@ -120,12 +125,12 @@ public class RemoteNode extends HostNode {
 
   /** See {@link RemoteHost#release}. */
   public Optional<String> release() {
-    Optional<String> left = remote.release();
+    Optional<String> leftovers = remote.release();
     try {
       output.close();
     } catch (IOException e) {
       // The file was collected before, or is not needed.
     }
-    return left;
+    return leftovers;
   }
 }

@@ -19,11 +19,11 @@ import minos.time.Polling;
 import minos.time.WallClock;
 
 /**
- * Copies the output of a server to this machine while it is written, with the times of its arrival.
- * So it is there even if the host is lost.
+ * Streams the output of a server to a local file and records arrival times, so that the output
+ * survives the loss of the host.
  */
 final class RemoteOutput implements AutoCloseable {
-  private static final Duration CATCH_UP_LIMIT = Duration.ofSeconds(10);
+  private static final Duration CATCH_UP_TIMEOUT = Duration.ofSeconds(10);
   private static final int BUFFER_BYTES = 1 << 14;
 
   private final RemoteHost host;
@@ -34,8 +34,8 @@ final class RemoteOutput implements AutoCloseable {
   private LineSplitter lines = new LineSplitter(line -> {});
   private long size;
 
-  /** The size at which the host began its current file. */
-  private long base;
+  /** The offset in the local copy at which the host's current output file starts. */
+  private long startOffset;
 
   RemoteOutput(RemoteHost host, Path file) throws IOException {
     this.host = host;
@@ -47,7 +47,7 @@ final class RemoteOutput implements AutoCloseable {
   /** Follows the file of the host's current lease. */
   synchronized void follow() throws FaultNotInjected {
     follower.ifPresent(LocalProgram::kill);
-    base = size;
+    startOffset = size;
     try {
       Process process =
           host.outputFollower().builder().redirectError(ProcessBuilder.Redirect.DISCARD).start();
@@ -72,12 +72,12 @@ final class RemoteOutput implements AutoCloseable {
   private synchronized void add(byte[] bytes) throws IOException {
     copy.write(bytes);
     size += bytes.length;
-    times.reached(size, WallClock.now());
+    times.recordSize(size, WallClock.now());
     lines.add(bytes);
   }
 
   /** See {@link minos.cluster.Node#followOutput}. */
-  synchronized void tell(Consumer<String> listener) {
+  synchronized void setListener(Consumer<String> listener) {
     lines = new LineSplitter(listener);
     try {
       lines.add(Files.readAllBytes(file));
@@ -87,17 +87,17 @@ final class RemoteOutput implements AutoCloseable {
   }
 
   private synchronized long received() {
-    return size - base;
+    return size - startOffset;
   }
 
-  /** Copies what has arrived, and throws if that is not all. */
+  /** Copies the output received so far to a folder, and throws if it is incomplete. */
   void collect(Path folder) throws IOException, FaultNotInjected {
     try {
       long written =
           host.isConnected()
-              ? Long.parseLong(host.output("stat -c %s " + host.folder() + "/output"))
+              ? Long.parseLong(host.runOrFail("stat -c %s " + host.folder() + "/output"))
               : 0;
-      if (!Polling.until(CATCH_UP_LIMIT, () -> received() >= written)) {
+      if (!Polling.until(CATCH_UP_TIMEOUT, () -> received() >= written)) {
         throw new FaultNotInjected(host.name() + ": the end of its output has not arrived");
       }
     } finally {

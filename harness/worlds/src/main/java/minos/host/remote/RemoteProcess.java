@@ -20,7 +20,7 @@ final class RemoteProcess implements ServerProcess {
     this.output = output;
   }
 
-  void use(ServerLaunch next) {
+  void setLaunch(ServerLaunch next) {
     launch = Optional.of(next);
   }
 
@@ -31,16 +31,16 @@ final class RemoteProcess implements ServerProcess {
 
   @Override
   public void start() throws FaultNotInjected {
-    ServerLaunch how =
+    ServerLaunch serverLaunch =
         launch.orElseThrow(
             () -> new FaultNotInjected(host.name() + " is attached, so Minos cannot start it"));
-    // It may have passwords. In a pod, the user of the server must read it.
-    host.output(
+    // The launch script may contain passwords. In a pod, the server's user must be able to read it.
+    host.runOrFail(
         """
         [ -p %1$s/starts ] || umask 077
         printf %%s %2$s >%1$s/launch && umask 022 && exec bash %1$s/node start
         """
-            .formatted(host.folder(), ShellText.word(how.script(host.folder()))));
+            .formatted(host.folder(), ShellText.quote(serverLaunch.script(host.folder()))));
   }
 
   @Override
@@ -55,16 +55,16 @@ final class RemoteProcess implements ServerProcess {
     if (!host.isConnected()) {
       return Node.State.GONE;
     }
-    String letters = host.control("state");
-    if (letters.isEmpty()) {
+    String stateCodes = host.control("state");
+    if (stateCodes.isEmpty()) {
       // Whoever runs an attached server restarts it, and Minos may not see its process at all.
       return launch.isEmpty() ? Node.State.RUNNING : Node.State.GONE;
     }
-    return letters.matches("T+") ? Node.State.PAUSED : Node.State.RUNNING;
+    return stateCodes.matches("T+") ? Node.State.PAUSED : Node.State.RUNNING;
   }
 
   @Override
-  public String fate() {
+  public String exitDescription() {
     return exitCode().isEmpty() ? "ended" : "exited with code " + exitCode();
   }
 
@@ -74,7 +74,7 @@ final class RemoteProcess implements ServerProcess {
   }
 
   private String exitCode() {
-    return orNothing("cat " + host.folder() + "/exit");
+    return outputOrEmpty("cat " + host.folder() + "/exit");
   }
 
   @Override
@@ -84,23 +84,24 @@ final class RemoteProcess implements ServerProcess {
 
   @Override
   public void followOutput(Consumer<String> listener) {
-    output.tell(listener);
+    output.setListener(listener);
   }
 
   @Override
   public String recentOutput() {
-    return orNothing("tail -c 1000000 " + host.folder() + "/output");
+    return outputOrEmpty("tail -c 1000000 " + host.folder() + "/output");
   }
 
   @Override
   public String lastWords() {
-    String last = CrashReasonFinder.in(orNothing("tail -c 16384 " + host.folder() + "/output"));
+    String last =
+        CrashReasonFinder.reasonIn(outputOrEmpty("tail -c 16384 " + host.folder() + "/output"));
     return last.isEmpty() ? "none" : last;
   }
 
-  private String orNothing(String script) {
+  private String outputOrEmpty(String script) {
     try {
-      return host.output(script);
+      return host.runOrFail(script);
     } catch (FaultNotInjected e) {
       return "";
     }

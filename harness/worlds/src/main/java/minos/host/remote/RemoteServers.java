@@ -26,8 +26,8 @@ import minos.log.MinosLog;
 import minos.time.Time;
 
 /**
- * Servers on {@link RemoteHost}s that are connected. A world adds how clients reach them, and
- * removes what it has made.
+ * Servers on connected {@link RemoteHost}s. Each world's subclass defines how clients reach them,
+ * and removes the resources that it has created.
  */
 public abstract class RemoteServers<N extends RemoteNode> extends HostServers<N> {
   /** The faults that need iproute2 and perl on the hosts. */
@@ -47,7 +47,7 @@ public abstract class RemoteServers<N extends RemoteNode> extends HostServers<N>
               Stream.of(Capability.PARTITION, Capability.REJECT, Capability.PARTITION_CLIENT))
           .collect(Collectors.toUnmodifiableSet());
 
-  private static final Set<Capability> OF_OWN_SERVERS =
+  private static final Set<Capability> MANAGED_SERVER_FAULTS =
       Set.of(
           Capability.KILL,
           Capability.KILL_FOR_GOOD,
@@ -60,7 +60,7 @@ public abstract class RemoteServers<N extends RemoteNode> extends HostServers<N>
 
   private static final MinosLog LOG = MinosLog.of(RemoteServers.class);
 
-  private final Map<Capability, String> lacks = new EnumMap<>(Capability.class);
+  private final Map<Capability, String> unavailableReasons = new EnumMap<>(Capability.class);
   private final AtomicBoolean isClosed = new AtomicBoolean();
 
   protected RemoteServers(List<N> nodes, Time time) {
@@ -70,33 +70,33 @@ public abstract class RemoteServers<N extends RemoteNode> extends HostServers<N>
   /** Where clients on this machine reach a port of a node, also after it has restarted. */
   public abstract InetSocketAddress address(String node, int port) throws ClusterFailed;
 
-  /** Removes what the world has made; the hosts are healed by now. */
+  /** Removes the resources that the world has created; the hosts are already healed. */
   protected abstract void removeHosts();
 
   /**
-   * The faults that are unavailable on any hosts of this kind.
+   * The faults that are unavailable on all remote hosts, with the reasons.
    *
-   * @param hosts what they are, such as {@code pods}
+   * @param hosts the word for the hosts in messages, such as {@code pods}
    */
-  public static Map<Capability, String> lacksInAnyWorld(boolean isAttached, String hosts) {
+  public static Map<Capability, String> alwaysUnavailableFaults(boolean isAttached, String hosts) {
     Map<Capability, String> lacks =
-        Capabilities.lacksAllBut(
+        Capabilities.allMissingExcept(
             List.of(Set.copyOf(NETWORK_FAULTS), Set.of(Capability.PAUSE)),
             "Minos cannot inject it into " + hosts + "; define it in 'faults', or use --in docker");
     if (isAttached) {
-      OF_OWN_SERVERS.forEach(it ->
+      MANAGED_SERVER_FAULTS.forEach(it ->
           lacks.put(
               it,
               "Minos neither ends attached servers nor changes their files; define it in"
                   + " 'faults'"));
     } else {
-      lacks.keySet().removeAll(OF_OWN_SERVERS);
+      lacks.keySet().removeAll(MANAGED_SERVER_FAULTS);
     }
     return lacks;
   }
 
-  /** Servers as this machine reaches them. */
-  public List<ServerLocation> fromHere(List<ServerLocation> inside) throws ClusterFailed {
+  /** Translates server locations to the addresses that this machine must use. */
+  public List<ServerLocation> toClientLocations(List<ServerLocation> inside) throws ClusterFailed {
     List<ServerLocation> reached = new ArrayList<>();
     for (ServerLocation server : inside) {
       reached.add(server.reachedBy(this::address));
@@ -111,12 +111,12 @@ public abstract class RemoteServers<N extends RemoteNode> extends HostServers<N>
         RemoteNode node = node(server.node());
         Collection<Integer> ports = server.ports().values();
         AttachedServer attached = node.attach(server.address(), ports.iterator().next());
-        attached.pauseObstacle().ifPresent(why -> lack(why, Capability.PAUSE));
+        attached.pauseObstacle().ifPresent(why -> markUnavailable(why, Capability.PAUSE));
         // The containers of a pod share its network.
         if (!node.host().access().hasServerContainer()) {
           attached
               .networkObstacle(ports)
-              .ifPresent(why -> NETWORK_FAULTS.forEach(fault -> lack(why, fault)));
+              .ifPresent(why -> NETWORK_FAULTS.forEach(fault -> markUnavailable(why, fault)));
         }
       }
     } catch (FaultNotInjected e) {
@@ -125,29 +125,32 @@ public abstract class RemoteServers<N extends RemoteNode> extends HostServers<N>
   }
 
   /** Finds out whether the kernels of the hosts can reorder packets. */
-  protected final void findPacketLimits() throws FaultNotInjected {
-    if (ParallelTasks.each(nodes, FaultNotInjected.class, node -> HostNetwork.hasNetem(node.host()))
+  protected final void detectNetem() throws FaultNotInjected {
+    if (ParallelTasks.map(nodes, FaultNotInjected.class, node -> HostNetwork.hasNetem(node.host()))
         .contains(false)) {
-      lack(
+      markUnavailable(
           "the kernel of a host has no netem; load the module sch_netem", Capability.PACKETS_NETEM);
     }
   }
 
-  public final void lack(String why, Capability... some) {
-    Stream.of(some).forEach(capability -> lacks.putIfAbsent(capability, why));
+  public final void markUnavailable(String why, Capability... capabilities) {
+    Stream.of(capabilities).forEach(capability -> unavailableReasons.putIfAbsent(capability, why));
   }
 
   @Override
   public Map<Capability, String> lacks() {
-    return lacks;
+    return unavailableReasons;
   }
 
-  /** Asks on the host, since a forwarded port accepts connections even if the server does not. */
+  /**
+   * Probes the ports from the host, since a forwarded port accepts connections even if the server
+   * does not.
+   */
   @Override
   public List<String> silentPorts(ServerLocation inside, ServerLocation fromHere) {
     return inside.ports().entrySet().stream()
         .filter(port ->
-            !inside.optional().contains(port.getKey())
+            !inside.optionalPorts().contains(port.getKey())
                 && !node(inside.node()).host().reaches(inside.address(), port.getValue()))
         .map(port -> port.getKey() + " (" + port.getValue() + ")")
         .toList();
@@ -155,19 +158,20 @@ public abstract class RemoteServers<N extends RemoteNode> extends HostServers<N>
 
   @Override
   public Map<String, String> description() {
-    Map<String, String> words = new TreeMap<>();
-    nodes.forEach(node -> words.put("address-" + node.name(), node.host().address()));
+    Map<String, String> properties = new TreeMap<>();
+    nodes.forEach(node -> properties.put("address-" + node.name(), node.host().address()));
     try {
-      ParallelTasks.each(
+      ParallelTasks.map(
               nodes,
               FaultNotInjected.class,
               node -> Map.entry(node.name(), node.host().clockOffsetMillis()))
           .forEach(offset ->
-              words.put(NodeClock.OFFSET_FIELD + offset.getKey(), offset.getValue().toString()));
+              properties.put(
+                  NodeClock.OFFSET_FIELD + offset.getKey(), offset.getValue().toString()));
     } catch (FaultNotInjected e) {
       LOG.warn("the offsets of the clocks are unknown: {}", e.getMessage());
     }
-    return words;
+    return properties;
   }
 
   @Override

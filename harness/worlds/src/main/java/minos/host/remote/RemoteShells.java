@@ -13,16 +13,16 @@ import minos.local.UniqueNumber;
 /** Runs scripts in shells that stay open, since opening one takes up to a second. */
 final class RemoteShells implements AutoCloseable {
   /**
-   * With the other programs of a host, that stays below the 10 channels that sshd allows for a
-   * connection.
+   * Together with the other commands on a host, this stays below the 10 channels that sshd allows
+   * for a connection.
    */
   private static final int SHELLS_MAX = 4;
 
   private static final Duration ANSWER_DELAY_MAX = Duration.ofSeconds(5);
 
-  private final String mark = "minos-" + UniqueNumber.next() + " ";
+  private final String endMarker = "minos-" + UniqueNumber.next() + " ";
   private final RemoteAccess access;
-  private final Semaphore turns = new Semaphore(SHELLS_MAX, true);
+  private final Semaphore shellPermits = new Semaphore(SHELLS_MAX, true);
   private final Deque<ProgramDialogue> idle = new ConcurrentLinkedDeque<>();
   private final Set<ProgramDialogue> all = ConcurrentHashMap.newKeySet();
 
@@ -31,14 +31,16 @@ final class RemoteShells implements AutoCloseable {
   }
 
   /**
+   * Runs a script in an idle or a new shell.
+   *
    * @throws FaultNotInjected if no answer came; the script is not repeated, since it may have run
    */
   CommandResult run(Duration limit, String script) throws FaultNotInjected {
-    turns.acquireUninterruptibly();
+    shellPermits.acquireUninterruptibly();
     try {
-      ProgramDialogue shell = take();
+      ProgramDialogue shell = borrowShell();
       shell.send(Math.max(1, limit.toSeconds()) + "\0" + script + "\0");
-      ProgramDialogue.Answer answer = shell.await(mark, limit.plus(ANSWER_DELAY_MAX));
+      ProgramDialogue.Answer answer = shell.await(endMarker, limit.plus(ANSWER_DELAY_MAX));
       if (answer.line().isEmpty()) {
         shell.close();
         all.remove(shell);
@@ -49,13 +51,13 @@ final class RemoteShells implements AutoCloseable {
       }
       idle.push(shell);
       return new CommandResult(
-          Integer.parseInt(answer.line().get().substring(mark.length())), answer.before());
+          Integer.parseInt(answer.line().get().substring(endMarker.length())), answer.before());
     } finally {
-      turns.release();
+      shellPermits.release();
     }
   }
 
-  private ProgramDialogue take() throws FaultNotInjected {
+  private ProgramDialogue borrowShell() throws FaultNotInjected {
     for (ProgramDialogue shell = idle.poll(); shell != null; shell = idle.poll()) {
       if (shell.isAlive()) {
         return shell;
@@ -75,7 +77,7 @@ final class RemoteShells implements AutoCloseable {
       printf '\\n%s%%d\\n' $?
     done
     """
-        .formatted(mark);
+        .formatted(endMarker);
   }
 
   @Override

@@ -10,21 +10,24 @@ import minos.local.ShellText;
 import minos.log.MinosLog;
 import minos.text.Sha256;
 
-/** Runs the commands of a store description on a host, and hands their heals to its guard. */
+/**
+ * Runs the commands of a store description on a host, and registers their heal scripts with the
+ * host's guard.
+ */
 record ServerCommands(RemoteHost host) {
   private static final MinosLog LOG = MinosLog.of(ServerCommands.class);
-  private static final Duration LIMIT = Duration.ofSeconds(15);
+  private static final Duration CONTEXT_TIMEOUT = Duration.ofSeconds(15);
 
   /** Lets the host end a command first; killing ssh or kubectl would leave it running. */
   private static final Duration ANSWER_DELAY_MAX = Duration.ofSeconds(3);
 
-  /** As {@link HostLease#guarded} exits. */
-  private static final int NOT_LEASED = 125;
+  /** The exit code of a {@link HostLease#guarded} script after the lease has ended. */
+  private static final int NO_LEASE_EXIT_CODE = 125;
 
   private static final String CONTEXT_MARK = "minos: context\n";
 
   /** Prints how a command runs: its container, user, groups and variables. Needs only sh. */
-  private static final String CONTEXT =
+  private static final String CONTEXT_SCRIPT =
       """
       printf %%s '%s'
       read -r line </proc/self/mountinfo && printf '%%s\\n' "$line"
@@ -36,29 +39,29 @@ record ServerCommands(RemoteHost host) {
           .formatted(CONTEXT_MARK);
 
   /** See {@link minos.host.Host#runBesideServer}. */
-  CommandResult run(Duration limit, List<String> words) {
+  CommandResult run(Duration limit, List<String> command) {
     try {
       return host.access()
           .runBesideServer(
               limit.plus(ANSWER_DELAY_MAX),
-              limited("timeout -k 1 " + Math.max(1, limit.toSeconds()), words));
+              withTimeout("timeout -k 1 " + Math.max(1, limit.toSeconds()), command));
     } catch (FaultNotInjected e) {
-      return new CommandResult(NOT_LEASED, String.valueOf(e.getMessage()));
+      return new CommandResult(NO_LEASE_EXIT_CODE, String.valueOf(e.getMessage()));
     }
   }
 
-  private List<String> limited(String timeout, List<String> words) throws FaultNotInjected {
+  private List<String> withTimeout(String timeout, List<String> command) throws FaultNotInjected {
     if (!host.access().hasServerContainer()) {
-      // The guard waits for it, so it cannot take effect after its heal.
-      return shell("bash", host.guarded(timeout + " \"$@\" 9<&-; exit"), words);
+      // The guard waits for the command, so the command cannot take effect after its heal script.
+      return shell("bash", host.guarded(timeout + " \"$@\" 9<&-; exit"), command);
     }
     // An image may have neither timeout nor sh.
-    return words.getFirst().equals("sh")
+    return command.getFirst().equals("sh")
         ? shell(
             "sh",
             "%1$s sh -c : 2>/dev/null && exec %1$s \"$@\"; exec \"$@\"".formatted(timeout),
-            words)
-        : words;
+            command)
+        : command;
   }
 
   private static List<String> shell(String shell, String script, List<String> arguments) {
@@ -67,8 +70,8 @@ record ServerCommands(RemoteHost host) {
 
   /** See {@link minos.host.Host#addPendingHeal}, and {@code run_heal} of {@code node.sh}. */
   void addPendingHeal(String script) throws FaultNotInjected {
-    CommandResult context = run(LIMIT, List.of("sh", "-c", CONTEXT));
-    if (context.lacksProgram()) {
+    CommandResult context = run(CONTEXT_TIMEOUT, List.of("sh", "-c", CONTEXT_SCRIPT));
+    if (context.isProgramMissing()) {
       return; // Without a shell there, the commands run on this machine.
     }
     int mark = context.output().indexOf(CONTEXT_MARK);
@@ -77,7 +80,7 @@ record ServerCommands(RemoteHost host) {
     }
     String[] lines = context.output().substring(mark + CONTEXT_MARK.length()).split("\n", 4);
     String container = host.access().hasServerContainer() ? lines[0] : "";
-    if (!host.run(host.controlCommand("root_of " + ShellText.word(container))).succeeded()) {
+    if (!host.run(host.controlCommand("root_of " + ShellText.quote(container))).succeeded()) {
       LOG.warn(
           "{}: the pod has no shareProcessNamespace, so if Minos is killed now, run this there: {}",
           host.name(),
@@ -86,15 +89,15 @@ record ServerCommands(RemoteHost host) {
     }
     String text =
         "%s\n%s\n%s\ncommand eval %s 2>/dev/null; cd \"$PWD\" || exit\n%s\n"
-            .formatted(container, lines[1], lines[2], ShellText.word(lines[3]), script);
+            .formatted(container, lines[1], lines[2], ShellText.quote(lines[3]), script);
     // The variables may have passwords.
-    host.output(
+    host.runOrFail(
         "umask 077; mkdir -p %s/heals && printf %%s %s >%s && sync %3$s %1$s/heals"
-            .formatted(host.folder(), ShellText.word(text), file(script)));
+            .formatted(host.folder(), ShellText.quote(text), file(script)));
   }
 
   void removePendingHeal(String script) throws FaultNotInjected {
-    host.output("rm -f " + file(script));
+    host.runOrFail("rm -f " + file(script));
   }
 
   private String file(String script) {

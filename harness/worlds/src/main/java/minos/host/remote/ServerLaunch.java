@@ -11,12 +11,12 @@ import minos.host.cluster.FileGlob;
 import minos.local.ShellText;
 
 /**
- * How a server is started on a {@link RemoteHost}; paths are those that the server sees.
+ * How a server is started on a {@link RemoteHost}; paths are as the server sees them.
  *
- * @param prelude lines for the shell that precede the command, such as a change of the folder
- * @param files that it gets before it starts, unless it has them already
+ * @param prelude shell lines that precede the command, such as a {@code cd}
+ * @param files the files to upload before the start, unless they exist already
  * @param logs files that are collected after the run
- * @param layout tells the kind of a file by its name in {@code data}
+ * @param layout whether the file with a given name in {@code data} is of a given kind
  */
 public record ServerLaunch(
     String prelude,
@@ -31,7 +31,7 @@ public record ServerLaunch(
   String script(String folder) {
     String variables =
         environment.entrySet().stream()
-            .map(each -> "export " + ShellText.word(each.getKey() + "=" + each.getValue()) + "\n")
+            .map(each -> "export " + ShellText.quote(each.getKey() + "=" + each.getValue()) + "\n")
             .collect(Collectors.joining());
     return """
     read -r mark <%1$s/mark
@@ -43,6 +43,6 @@ public record ServerLaunch(
     ) </dev/null >>%1$s/output 2>&1
     echo $? >%1$s/exit
     """
-        .formatted(folder, variables, prelude, ShellText.words(command));
+        .formatted(folder, variables, prelude, ShellText.quoteAll(command));
   }
 }

@@ -10,8 +10,8 @@ import java.util.function.Predicate;
 /**
  * A seccomp filter that hands some calls to a supervisor, and allows all others.
  *
- * @param allWrites whether also to watch descriptors that are no {@link HighDescriptors}
- * @param allOpens whether also to watch those that only read
+ * @param allWrites whether to watch writes to all descriptors, not only to {@link HighDescriptors}
+ * @param allOpens whether to watch read-only opens, too
  */
 record CallFilter(Predicate<SystemCall> watched, boolean allWrites, boolean allOpens) {
   private static final int LOAD = 0x20;
@@ -23,10 +23,10 @@ record CallFilter(Predicate<SystemCall> watched, boolean allWrites, boolean allO
   private static final Instruction NOTIFY = new Instruction(RETURN, 0, 0, 0x7fc00000);
 
   /** Offsets in struct seccomp_data. */
-  private static final int NUMBER = 0;
+  private static final int NUMBER_OFFSET = 0;
 
-  private static final int ARCHITECTURE = 4;
-  private static final int ARGUMENTS = 16;
+  private static final int ARCHITECTURE_OFFSET = 4;
+  private static final int ARGUMENTS_OFFSET = 16;
 
   private static final Set<SystemCall> ALSO_ON_SOCKETS =
       Set.of(SystemCall.WRITE, SystemCall.WRITEV, SystemCall.SENDFILE, SystemCall.SPLICE);
@@ -42,10 +42,10 @@ record CallFilter(Predicate<SystemCall> watched, boolean allWrites, boolean allO
   /** The program, in classic BPF. */
   byte[] program() {
     List<Instruction> code = new ArrayList<>();
-    code.add(load(ARCHITECTURE));
+    code.add(load(ARCHITECTURE_OFFSET));
     code.add(new Instruction(IF_EQUAL, 1, 0, SystemCall.IS_X86 ? 0xC000003E : 0xC00000B7));
     code.add(ALLOW);
-    code.add(load(NUMBER));
+    code.add(load(NUMBER_OFFSET));
     for (SystemCall call : SystemCall.values()) {
       if (call.number >= 0 && watched.test(call)) {
         List<Instruction> decision = decision(call);
@@ -67,7 +67,7 @@ record CallFilter(Predicate<SystemCall> watched, boolean allWrites, boolean allO
 
   private List<Instruction> decision(SystemCall call) {
     if (!allOpens && (call == SystemCall.OPEN || call == SystemCall.OPENAT)) {
-      // A start opens thousands of files only to read them.
+      // A starting server opens thousands of files only to read them.
       return notifyIfAny(
           call == SystemCall.OPEN ? 1 : 2,
           new Comparison(IF_ANY_BIT, FileCall.WRITE_MODES | FileCall.CREATE));
@@ -75,7 +75,7 @@ record CallFilter(Predicate<SystemCall> watched, boolean allWrites, boolean allO
     if (!allWrites && ALSO_ON_SOCKETS.contains(call)) {
       // A shell moves its files to the standard descriptors, 0 to 2.
       return notifyIfAny(
-          call.first,
+          call.targetArgument,
           new Comparison(IF_AT_LEAST, HighDescriptors.FIRST),
           equal(0),
           equal(1),
@@ -90,7 +90,7 @@ record CallFilter(Predicate<SystemCall> watched, boolean allWrites, boolean allO
   }
 
   private static List<Instruction> notifyIfAny(int argument, Comparison... comparisons) {
-    List<Instruction> code = new ArrayList<>(List.of(load(ARGUMENTS + 8 * argument)));
+    List<Instruction> code = new ArrayList<>(List.of(load(ARGUMENTS_OFFSET + 8 * argument)));
     for (Comparison each : comparisons) {
       code.add(new Instruction(each.code(), 0, 1, each.operand()));
       code.add(NOTIFY);

@@ -12,14 +12,17 @@ import minos.cluster.SystemCalls;
 import minos.time.RealTime;
 
 /**
- * Learns the kinds of calls that the servers of a cluster make on their files, and chooses among
- * them. A kind is a call, the pattern of its file, and the call before it on such a file.
- * Thread-safe.
+ * Learns the kinds of system calls that the servers of a cluster make on their files, and chooses
+ * among them. A kind is a call, the pattern of its file name, and the previous call on that
+ * pattern, such as {@code fsync *.wal after write}. Thread-safe.
  */
 public final class CallKinds {
   private static final Pattern NUMBER = Pattern.compile("(?<=tmp)\\w{6,}|[0-9a-f]{8,}|\\d+");
 
-  /** Names that still differ beyond that, such as random ones, are all one pattern. */
+  /**
+   * Beyond this many patterns, all new file names, such as random names, share the pattern {@code
+   * *}.
+   */
   private static final int PATTERNS_MAX = 100;
 
   private static final int FILES_MAX = 1_000;
@@ -49,7 +52,7 @@ public final class CallKinds {
   private final Set<String> patterns = new HashSet<>();
   private final Map<Path, String> patternByFile = new HashMap<>();
   private final Set<SystemCalls.Spared> spared = new HashSet<>();
-  private final Set<String> hit = new HashSet<>();
+  private final Set<String> hitKinds = new HashSet<>();
 
   synchronized void countHitsIn(Map<String, Integer> shared) {
     earlierHits = shared;
@@ -76,7 +79,9 @@ public final class CallKinds {
     return kind;
   }
 
-  /** Most calls are on the same few files, and the server waits meanwhile. */
+  /**
+   * Caches the pattern: most calls are on the same few files, and the server is blocked meanwhile.
+   */
   private String pattern(Path file) {
     if (patternByFile.size() > FILES_MAX) {
       patternByFile.clear();
@@ -94,16 +99,17 @@ public final class CallKinds {
   }
 
   /**
-   * How likely a fault takes a call. Each kind gets the same chance in a second, however often it
-   * comes, and less with each hit; the longer a fault has waited, the less particular it is.
+   * The probability that a fault picks a call. Each kind gets the same probability per second,
+   * however frequent it is, and a lower one after each hit. The probability grows with the time
+   * that the fault has waited.
    */
-  synchronized double chance(String kind, CallPoint fault, double waitedSeconds) {
+  synchronized double pickProbability(String kind, CallPoint fault, double waitedSeconds) {
     double weights = counts.keySet().stream().mapToDouble(each -> weight(each, fault)).sum();
     double secondsPerCall = clock.nanos() / 1e9 / counts.getOrDefault(kind, 1L);
-    double impatience = 1 + Math.pow(2 * waitedSeconds, 4);
-    // Below 1, so that the first of a series of rare calls does not take all.
+    double waitFactor = 1 + Math.pow(2 * waitedSeconds, 4);
+    // Capped below 1, so that the first in a series of rare calls is not always picked.
     return Math.min(
-        0.5, CHOICES_PER_SECOND * secondsPerCall * weight(kind, fault) / weights * impatience);
+        0.5, CHOICES_PER_SECOND * secondsPerCall * weight(kind, fault) / weights * waitFactor);
   }
 
   /**
@@ -123,27 +129,27 @@ public final class CallKinds {
 
   /** Hits that are counted under the kind alone apply to every fault at it. */
   private int hits(String kind, CallPoint fault) {
-    return earlierHits.getOrDefault(kind, 0) + earlierHits.getOrDefault(variant(kind, fault), 0);
+    return earlierHits.getOrDefault(kind, 0) + earlierHits.getOrDefault(hitKey(kind, fault), 0);
   }
 
   private double weight(String kind, CallPoint fault) {
     return Math.pow(1 + hits(kind, fault), -2);
   }
 
-  private static String variant(String kind, CallPoint fault) {
+  private static String hitKey(String kind, CallPoint fault) {
     return kind + fault.isAfter() + fault.then();
   }
 
-  synchronized void spare(SystemCalls.Spared data) {
+  synchronized void recordSpared(SystemCalls.Spared data) {
     spared.add(data);
   }
 
-  synchronized void hit(CallPoint point) {
-    hit.add(point.kind());
-    earlierHits.merge(variant(point.kind(), point), 1, Integer::sum);
+  synchronized void recordHit(CallPoint point) {
+    hitKinds.add(point.kind());
+    earlierHits.merge(hitKey(point.kind(), point), 1, Integer::sum);
   }
 
   synchronized SystemCalls.Kinds count() {
-    return new SystemCalls.Kinds(counts.size(), hit.size(), Set.copyOf(spared));
+    return new SystemCalls.Kinds(counts.size(), hitKinds.size(), Set.copyOf(spared));
   }
 }

@@ -26,7 +26,10 @@ import minos.time.Polling;
  * see seccomp_unotify(2). Each caller waits until its {@link Call} is answered.
  */
 final class CallListener implements AutoCloseable {
-  /** Without its pragmas, which are modules: the Perl that containers get has none. */
+  /**
+   * The launcher script without its pragmas: they are modules, and the Perl that Minos puts into
+   * containers has no modules.
+   */
   private static final String LAUNCHER =
       BundledText.of(CallListener.class, "filter.pl").replaceAll("(?m)^use .*", "");
 
@@ -49,11 +52,14 @@ final class CallListener implements AutoCloseable {
   private static final long SYNC_WAKE_UP = 1;
 
   private final Consumer<Call> handler;
-  private final Memory polled = new Memory(8);
+  private final Memory pollFd = new Memory(8);
   private final Memory response = new Memory(24);
   private final CountDownLatch ended = new CountDownLatch(1);
 
-  /** First the socket at which the listener arrives, then the listener; negative once closed. */
+  /**
+   * First the socket that receives the seccomp listener descriptor, then that descriptor; negative
+   * once closed.
+   */
   private int descriptor;
 
   private volatile boolean closed;
@@ -62,7 +68,7 @@ final class CallListener implements AutoCloseable {
 
   /** A thread that waits in a system call. */
   final class Call {
-    final SystemCall which;
+    final SystemCall syscall;
     final int thread;
     private final long id;
     private final long[] arguments;
@@ -70,7 +76,7 @@ final class CallListener implements AutoCloseable {
     private Call(Memory notification) {
       id = notification.getLong(0);
       thread = notification.getInt(8);
-      which = SystemCall.of(notification.getInt(16));
+      syscall = SystemCall.of(notification.getInt(16));
       arguments = notification.getLongArray(32, 6);
     }
 
@@ -78,15 +84,15 @@ final class CallListener implements AutoCloseable {
       return arguments[position];
     }
 
-    /** The descriptor that it is about, if its target is one. */
+    /** The call's file descriptor argument, if the call takes a descriptor. */
     int descriptor() {
-      return (int) arguments[which.first];
+      return (int) arguments[syscall.targetArgument];
     }
 
-    /** The numbers of 64 bits that an argument points to. */
-    long[] numbers(int position, int count) throws IOException {
+    /** Reads the 64-bit integers that an argument points to. */
+    long[] readLongs(int position, int count) throws IOException {
       long[] numbers = new long[count];
-      ByteBuffer.wrap(Arrays.copyOf(memory(position, 8 * count), 8 * count))
+      ByteBuffer.wrap(Arrays.copyOf(readMemory(position, 8 * count), 8 * count))
           .order(ByteOrder.nativeOrder())
           .asLongBuffer()
           .get(numbers);
@@ -98,8 +104,11 @@ final class CallListener implements AutoCloseable {
       return Path.of("/proc/" + thread + "/" + name);
     }
 
-    /** What an argument points to; fewer bytes if the memory ends before. */
-    byte[] memory(int position, int bytes) throws IOException {
+    /**
+     * Reads the caller's memory that an argument points to; returns fewer bytes if the mapped
+     * memory ends earlier.
+     */
+    byte[] readMemory(int position, int bytes) throws IOException {
       try (RandomAccessFile memory = new RandomAccessFile(proc("mem").toFile(), "r")) {
         byte[] read = new byte[bytes];
         memory.seek(arguments[position]);
@@ -120,30 +129,33 @@ final class CallListener implements AutoCloseable {
       answer(id, 0, 0, CONTINUE);
     }
 
-    /** Ends the call without the kernel, with 0 or the number of an error. */
+    /** Completes the call without executing it, with 0 or an errno. */
     void endWith(int error) {
       answer(id, 0, -error, 0);
     }
 
     /**
-     * Ends an open with a copy of a descriptor of Minos, and closes that one.
+     * Completes an open by copying a descriptor of Minos into the caller, and closes the original.
      *
-     * @param number of the copy; it gets the lowest free one if the caller's limit is below that
-     * @return whether it has that number
+     * @param number the desired descriptor number; the copy gets the lowest free number if this
+     *     exceeds the caller's limit
+     * @return whether the copy has the desired number
      */
-    boolean endWithCopyOf(int own, int number, int flags) {
-      int copy = copy(id, WITH_NUMBER, own, number, flags);
+    boolean endWithCopyOf(int sourceDescriptor, int number, int flags) {
+      int copy = addDescriptor(id, WITH_NUMBER, sourceDescriptor, number, flags);
       if (copy < 0) {
-        copy = copy(id, 0, own, 0, flags);
+        copy = addDescriptor(id, 0, sourceDescriptor, 0, flags);
       }
       int error = copy < 0 ? Native.getLastError() : 0;
-      int ignored = Libc.close(own);
+      int ignored = Libc.close(sourceDescriptor);
       answer(id, copy, -error, 0);
       return copy == number;
     }
   }
 
   /**
+   * Creates the socket and starts listening.
+   *
    * @param handler must answer each call, at once or later, unless its thread is to be killed
    */
   CallListener(Path socketFile, Consumer<Call> handler) throws IOException {
@@ -162,36 +174,38 @@ final class CallListener implements AutoCloseable {
     descriptor = Libc.socket(AF_UNIX, SOCK_DGRAM_CLOEXEC, 0);
     if (descriptor < 0 || Libc.bind(descriptor, address, address.length) != 0) {
       int error = Native.getLastError();
-      use(-1);
+      replaceDescriptor(-1);
       throw new IOException("cannot create " + socketFile + ": error " + error);
     }
     Thread.ofPlatform().daemon().name("system calls").start(this::listen);
   }
 
   /**
-   * The arguments with which Perl installs a filter for the listener at a socket, and then becomes
-   * a program.
+   * The Perl arguments that install a filter, send its listener descriptor to a socket, and then
+   * exec a program.
    *
    * @param executable the file of the program, or a name on the path
    */
-  static List<String> launching(Path socket, byte[] filter, String executable, List<String> words) {
+  static List<String> launcherArguments(
+      Path socket, byte[] filter, String executable, List<String> command) {
     List<String> all =
-        new ArrayList<>(List.of("-e", LAUNCHER, "--", socket.toString(), SystemCall.OF_LAUNCHER));
+        new ArrayList<>(
+            List.of("-e", LAUNCHER, "--", socket.toString(), SystemCall.LAUNCHER_CALL_NUMBERS));
     all.addAll(List.of(HexFormat.of().formatHex(filter), executable));
-    all.addAll(words);
+    all.addAll(command);
     return all;
   }
 
   private void listen() {
     try {
-      if (isReadable()) {
-        use(receiveListener());
+      if (awaitReadable()) {
+        replaceDescriptor(receiveListener());
         int ignored = Libc.ioctl(descriptor, SET_FLAGS, new Pointer(SYNC_WAKE_UP));
       }
       Memory notification = new Memory(80);
-      while (descriptor >= 0 && isReadable()) {
+      while (descriptor >= 0 && awaitReadable()) {
         notification.clear();
-        // That fails if a signal has interrupted the caller.
+        // The ioctl fails if a signal has interrupted the caller.
         if (Libc.ioctl(descriptor, RECEIVE, notification) == 0) {
           Call call = new Call(notification);
           if (latestId.isPresent() && call.id != latestId.getAsLong() + 1) {
@@ -202,20 +216,23 @@ final class CallListener implements AutoCloseable {
         }
       }
     } finally {
-      use(-1);
+      replaceDescriptor(-1);
       ended.countDown();
     }
   }
 
-  /** Waits; false once all programs with the filter have ended, or this is closed. */
-  private boolean isReadable() {
+  /**
+   * Waits for input; returns false once all filtered programs have ended, or this listener is
+   * closed.
+   */
+  private boolean awaitReadable() {
     int hungUp = 0x30;
-    polled.setInt(0, descriptor);
-    polled.setShort(4, POLLIN);
+    pollFd.setInt(0, descriptor);
+    pollFd.setShort(4, POLLIN);
     while (!closed) {
-      // A signal to Minos makes the listener report an error, which passes.
-      if (Libc.poll(polled, 1, POLL_MILLIS) > 0 && (polled.getShort(6) & (POLLIN | hungUp)) != 0) {
-        return (polled.getShort(6) & POLLIN) != 0;
+      // A signal to Minos makes the listener report a transient error.
+      if (Libc.poll(pollFd, 1, POLL_MILLIS) > 0 && (pollFd.getShort(6) & (POLLIN | hungUp)) != 0) {
+        return (pollFd.getShort(6) & POLLIN) != 0;
       }
     }
     return false;
@@ -232,7 +249,7 @@ final class CallListener implements AutoCloseable {
     return isReceived ? message.getInt(72) : -1;
   }
 
-  private synchronized void use(int next) {
+  private synchronized void replaceDescriptor(int next) {
     if (descriptor >= 0) {
       int ignored = Libc.close(descriptor);
     }
@@ -247,9 +264,10 @@ final class CallListener implements AutoCloseable {
     int ignored = send(SEND); // An error means that the thread was killed.
   }
 
-  private synchronized int copy(long id, int how, int own, int number, int flags) {
+  private synchronized int addDescriptor(
+      long id, int addFlags, int sourceDescriptor, int number, int flags) {
     response.setLong(0, id);
-    response.write(8, new int[] {how, own, number, flags}, 0, 4);
+    response.write(8, new int[] {addFlags, sourceDescriptor, number, flags}, 0, 4);
     return send(ADD_DESCRIPTOR);
   }
 

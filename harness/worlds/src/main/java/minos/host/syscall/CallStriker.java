@@ -16,7 +16,7 @@ import minos.time.RealTime;
 
 /** Kills or holds a server at the calls that its {@link Supervisor} sees. */
 public final class CallStriker implements SystemCalls {
-  private static final Duration CALL_LIMIT = Duration.ofSeconds(3);
+  private static final Duration CALL_TIMEOUT = Duration.ofSeconds(3);
 
   /** Shorter than the time in which the injection of a fault has to complete. */
   private static final Duration ARMED_LIMIT = Duration.ofSeconds(40);
@@ -24,16 +24,16 @@ public final class CallStriker implements SystemCalls {
   private static final Duration DISARM_POLL = Duration.ofMillis(10);
 
   /** A thread that makes no further call is killed after this time. */
-  private static final Duration NEXT_CALL_LIMIT = Duration.ofMillis(20);
+  private static final Duration NEXT_CALL_TIMEOUT = Duration.ofMillis(20);
 
   private final Node node;
   private final Supervisor supervisor;
   private final PowerLoss powerLoss;
-  private volatile Optional<CallTrap> holding = Optional.empty();
+  private volatile Optional<CallTrap> holdingTrap = Optional.empty();
   private volatile List<String> seenKinds = List.of();
   private volatile CompletableFuture<?> start = CompletableFuture.completedFuture(true);
 
-  /** Kills the server and takes away what it has not synced, without waiting for its threads. */
+  /** Kills the server and discards its unsynced data, without waiting for its threads. */
   public interface PowerLoss {
     void strike() throws FaultNotInjected;
   }
@@ -48,52 +48,52 @@ public final class CallStriker implements SystemCalls {
   public Optional<Hit> await(CallPoint wanted, BooleanSupplier isDisarmed) throws FaultNotInjected {
     boolean restarts = wanted.when() == CallPoint.When.AFTER_RESTART;
     if (restarts) {
-      end(wanted);
+      crashServer(wanted);
     }
-    CallTrap trap = supervisor.set(wanted);
-    // A start does not return while its thread is held.
+    CallTrap trap = supervisor.setTrap(wanted);
+    // Starting a server blocks while one of its threads is held.
     start = CompletableFuture.runAsync(() -> startIf(restarts), Thread::startVirtualThread);
-    Object unused = CompletableFuture.anyOf(start, trap.sprung).join();
+    Object unused = CompletableFuture.anyOf(start, trap.triggered).join();
     long deadline =
         RealTime.systemNanos()
-            + (wanted.when() == CallPoint.When.ARMED ? ARMED_LIMIT : CALL_LIMIT).toNanos();
-    while (!trap.sprung.isDone()
+            + (wanted.when() == CallPoint.When.ARMED ? ARMED_LIMIT : CALL_TIMEOUT).toNanos();
+    while (!trap.triggered.isDone()
         && !isDisarmed.getAsBoolean()
         && RealTime.systemNanos() < deadline) {
-      waitFor(trap.sprung, DISARM_POLL);
+      waitFor(trap.triggered, DISARM_POLL);
     }
-    supervisor.removeUnlessSprung(trap);
+    supervisor.removeUnlessTriggered(trap);
     seenKinds = List.copyOf(trap.seenKinds);
-    holding = trap.sprung.isDone() ? Optional.of(trap) : Optional.empty();
-    return holding.map(it -> it.sprung.join());
+    holdingTrap = trap.triggered.isDone() ? Optional.of(trap) : Optional.empty();
+    return holdingTrap.map(it -> it.triggered.join());
   }
 
   @Override
-  public void strike() throws FaultNotInjected {
-    CallTrap trap = holding.orElseThrow();
-    CallPoint point = trap.sprung.join().point();
+  public void injectAt() throws FaultNotInjected {
+    CallTrap trap = holdingTrap.orElseThrow();
+    CallPoint point = trap.triggered.join().point();
     switch (point.then()) {
       case GO_ON ->
           CompletableFuture.delayedExecutor(point.holdMillis(), TimeUnit.MILLISECONDS)
-              .execute(() -> supervisor.remove(trap, CallTrap::release));
+              .execute(() -> supervisor.removeTrap(trap, CallTrap::release));
       case FAIL -> {
         hold(trap, point);
-        supervisor.remove(trap, CallTrap::fail);
+        supervisor.removeTrap(trap, CallTrap::fail);
       }
       case KILL, POWER_LOSS -> {
         try {
           hold(trap, point);
-          end(point);
+          crashServer(point);
         } finally {
-          supervisor.remove(trap, any -> {});
+          supervisor.removeTrap(trap, any -> {});
         }
-        waitFor(start, CALL_LIMIT);
+        waitFor(start, CALL_TIMEOUT);
       }
     }
   }
 
   private static void hold(CallTrap trap, CallPoint point) {
-    waitFor(trap.held, NEXT_CALL_LIMIT);
+    waitFor(trap.held, NEXT_CALL_TIMEOUT);
     Polling.pause(Duration.ofMillis(point.holdMillis()));
   }
 
@@ -108,11 +108,12 @@ public final class CallStriker implements SystemCalls {
         node.start();
       }
     } catch (FaultNotInjected e) {
-      // It was killed at the call; an exit of its own is reported like any other.
+      // The server was killed at the call; if it exited by itself, that is reported like any other
+      // exit.
     }
   }
 
-  private void end(CallPoint point) throws FaultNotInjected {
+  private void crashServer(CallPoint point) throws FaultNotInjected {
     if (point.then() == CallPoint.Then.POWER_LOSS) {
       powerLoss.strike();
     } else {
@@ -135,11 +136,11 @@ public final class CallStriker implements SystemCalls {
 
   @Override
   public void release() {
-    holding.ifPresent(trap -> supervisor.remove(trap, CallTrap::release));
+    holdingTrap.ifPresent(trap -> supervisor.removeTrap(trap, CallTrap::release));
   }
 
   @Override
-  public Kinds kinds() {
+  public Kinds kindCounts() {
     return supervisor.kinds();
   }
 

@@ -22,27 +22,27 @@ final class CallTrap {
       Pattern.compile("(write|allocate|create|rename|link) ");
 
   /** Completes when a thread has arrived at the call. */
-  final CompletableFuture<SystemCalls.Hit> sprung = new CompletableFuture<>();
+  final CompletableFuture<SystemCalls.Hit> triggered = new CompletableFuture<>();
 
-  /** Completes when that thread is held: at the call, or at its next one after it. */
+  /** Completes when the thread is held: at the chosen call, or at its next call. */
   final CompletableFuture<Boolean> held = new CompletableFuture<>();
 
-  /** The kinds of calls that came while it was set; read without the lock. */
+  /** The kinds of calls seen while this trap was set; read without the lock. */
   final Set<String> seenKinds = new ConcurrentSkipListSet<>();
 
   private final CallPoint wanted;
   private final CallKinds kinds;
   private final RealTime clock = new RealTime();
-  private final SplittableRandom chance;
+  private final SplittableRandom random;
   private final Map<String, Integer> passedCalls = new HashMap<>();
   private int thread;
-  private Runnable letGo = () -> {};
+  private Runnable resumeCall = () -> {};
   private Runnable failCall = () -> {};
 
   CallTrap(CallPoint wanted, CallKinds kinds) {
     this.wanted = wanted;
     this.kinds = kinds;
-    this.chance = new SplittableRandom(wanted.kind().hashCode());
+    this.random = new SplittableRandom(wanted.kind().hashCode());
   }
 
   /**
@@ -52,13 +52,13 @@ final class CallTrap {
    * @param proceed lets the call take place
    * @param fail ends the call with an error instead
    */
-  boolean holds(int caller, Optional<String> kind, String file, Runnable proceed, Runnable fail) {
+  boolean tryHold(int caller, Optional<String> kind, String file, Runnable proceed, Runnable fail) {
     kind.ifPresent(seenKinds::add);
-    if (!sprung.isDone() && kind.filter(this::takes).isPresent()) {
+    if (!triggered.isDone() && kind.filter(this::shouldTrigger).isPresent()) {
       thread = caller;
-      CallPoint point = wanted.at(kind.get());
-      kinds.hit(point);
-      sprung.complete(new SystemCalls.Hit(point, file));
+      CallPoint point = wanted.withKind(kind.get());
+      kinds.recordHit(point);
+      triggered.complete(new SystemCalls.Hit(point, file));
       if (wanted.isAfter()) {
         return false;
       }
@@ -66,13 +66,13 @@ final class CallTrap {
     if (caller != thread) {
       return false;
     }
-    letGo = proceed;
+    resumeCall = proceed;
     failCall = fail;
     held.complete(true);
     return true;
   }
 
-  private boolean takes(String kind) {
+  private boolean shouldTrigger(String kind) {
     if (!wanted.kind().startsWith(CallPoint.ANY)) {
       return wanted.kind().equals(kind);
     }
@@ -82,12 +82,12 @@ final class CallTrap {
     double probability =
         wanted.when() == CallPoint.When.ARMED
             ? kinds.armedChance(kind, wanted, passedCalls.merge(kind, 1, Integer::sum))
-            : kinds.chance(kind, wanted, clock.nanos() / 1e9);
-    return chance.nextDouble() < probability;
+            : kinds.pickProbability(kind, wanted, clock.nanos() / 1e9);
+    return random.nextDouble() < probability;
   }
 
   void release() {
-    letGo.run();
+    resumeCall.run();
   }
 
   void fail() {

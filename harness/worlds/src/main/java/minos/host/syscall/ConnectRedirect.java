@@ -26,23 +26,25 @@ final class ConnectRedirect {
   private ConnectRedirect() {}
 
   /**
-   * Ends a call of connect, if its target has another port.
+   * Performs a {@code connect} for the caller, if the target address has a replacement port.
    *
-   * @return whether it has
+   * @return whether the call was answered
    */
-  static boolean answer(CallListener.Call call, Function<InetSocketAddress, OptionalInt> ports)
+  static boolean tryRedirect(CallListener.Call call, Function<InetSocketAddress, OptionalInt> ports)
       throws IOException {
     int length = Math.max(0, Math.min((int) call.argument(2), ADDRESS_BYTES_MAX));
-    ByteBuffer address = ByteBuffer.wrap(Arrays.copyOf(call.memory(1, length), ADDRESS_BYTES_MAX));
+    ByteBuffer address =
+        ByteBuffer.wrap(Arrays.copyOf(call.readMemory(1, length), ADDRESS_BYTES_MAX));
     int family = address.order(ByteOrder.nativeOrder()).getShort(0);
     if (family != AF_INET && family != AF_INET6) {
       return false;
     }
-    // An IPv4 address in the form of IPv6, as Java uses it, becomes a plain one here.
+    // An IPv4-mapped IPv6 address, as Java uses it, becomes a plain IPv4 address here.
     byte[] host =
         Arrays.copyOfRange(address.array(), family == AF_INET ? 4 : 8, family == AF_INET ? 8 : 24);
-    int asked = address.order(ByteOrder.BIG_ENDIAN).getChar(2);
-    OptionalInt port = ports.apply(new InetSocketAddress(InetAddress.getByAddress(host), asked));
+    int requestedPort = address.order(ByteOrder.BIG_ENDIAN).getChar(2);
+    OptionalInt port =
+        ports.apply(new InetSocketAddress(InetAddress.getByAddress(host), requestedPort));
     if (port.isEmpty()) {
       return false;
     }

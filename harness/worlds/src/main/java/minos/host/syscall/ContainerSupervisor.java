@@ -8,8 +8,8 @@ import java.util.function.Predicate;
 import minos.host.syscall.SystemCall.Effect;
 
 /**
- * Watches a server in a container for crash points, which only root can do. Its disk loses data and
- * fails by itself.
+ * Watches a server in a container for crash points, which requires root. Data loss and disk errors
+ * are left to the container's disk.
  */
 public final class ContainerSupervisor extends Supervisor {
   private static final Set<Effect> CRASH_POINTS =
@@ -24,9 +24,9 @@ public final class ContainerSupervisor extends Supervisor {
           Effect.UNLINK);
 
   /**
-   * Creates one that does not listen yet.
+   * Creates a supervisor that does not listen yet.
    *
-   * @param data as the server sees it
+   * @param data the data folder as the server sees it
    */
   public ContainerSupervisor(Path data, Predicate<Path> isLog, CallKinds kinds) {
     super(data, isLog, kinds);
@@ -38,13 +38,13 @@ public final class ContainerSupervisor extends Supervisor {
   public static List<String> perlArguments(Path socket, List<String> command) {
     byte[] filter =
         new CallFilter(call -> CRASH_POINTS.contains(call.effect), true, false).program();
-    return CallListener.launching(socket, filter, command.getFirst(), command);
+    return CallListener.launcherArguments(socket, filter, command.getFirst(), command);
   }
 
   @Override
   void handle(CallListener.Call call) {
     try {
-      unlessTrapped(call, FileCall.of(call, data, true), call::proceed);
+      answerUnlessTrapped(call, FileCall.of(call, dataFolder, true), call::proceed);
     } catch (IOException | RuntimeException e) {
       call.proceed(); // only a crash point is missed
     }

@@ -1,19 +1,20 @@
 package minos.host.syscall;
 
-/** Lets a process dump core, which most systems forbid until it asks for that. */
+/** Enables core dumps for a process; most systems disable them by default. */
 public final class CoreLimit {
   private static final int RLIMIT_CORE = 4;
-  private static final long BYTES = 256L << 20;
+  private static final long MAX_CORE_BYTES = 256L << 20;
 
   private CoreLimit() {}
 
-  /** Does nothing where that is not allowed. */
+  /** Raises a core size limit of 0; does nothing if Minos lacks the permission. */
   public static void raise(long process) {
     long[] softAndHard = new long[2];
     if (SupervisorProbe.here().filesObstacle().isEmpty()
         && Libc.prlimit((int) process, RLIMIT_CORE, null, softAndHard) == 0
         && softAndHard[0] == 0) {
-      softAndHard[0] = softAndHard[1] < 0 ? BYTES : Math.min(BYTES, softAndHard[1]);
+      softAndHard[0] =
+          softAndHard[1] < 0 ? MAX_CORE_BYTES : Math.min(MAX_CORE_BYTES, softAndHard[1]);
       int ignored = Libc.prlimit((int) process, RLIMIT_CORE, softAndHard, null);
     }
   }

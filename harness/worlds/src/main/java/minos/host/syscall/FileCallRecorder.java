@@ -16,8 +16,8 @@ public final class FileCallRecorder implements AutoCloseable {
   private static final Set<Effect> WATCHED = Set.of(Effect.OPEN, Effect.FSYNC, Effect.RENAME);
 
   /**
-   * Programs that gain privileges, which the kernel forbids under the filter of another user than
-   * root.
+   * Programs that gain privileges, which the kernel forbids under a filter that a non-root user has
+   * installed.
    */
   private static final Pattern SET_UID = Pattern.compile("\\b(sudo|su|doas|pkexec)\\s");
 
@@ -45,11 +45,11 @@ public final class FileCallRecorder implements AutoCloseable {
     this.listener = new CallListener(socket, this::record);
   }
 
-  /** The words that run a command under this recorder. */
-  public List<String> around(List<String> command) {
+  /** Wraps a command line so that it runs under this recorder. */
+  public List<String> wrap(List<String> command) {
     byte[] filter = new CallFilter(call -> WATCHED.contains(call.effect), false, true).program();
     List<String> words = new ArrayList<>(List.of("env", Supervisor.QUIET_PERL + "=0", "perl"));
-    words.addAll(CallListener.launching(socket, filter, command.getFirst(), command));
+    words.addAll(CallListener.launcherArguments(socket, filter, command.getFirst(), command));
     return words;
   }
 
@@ -65,14 +65,15 @@ public final class FileCallRecorder implements AutoCloseable {
 
   private static FileUse use(FileCall call) {
     if (call.effect() == Effect.OPEN) {
-      return new FileUse(call.has(FileCall.WRITE_MODES) ? Use.WRITTEN : Use.READ, call.file());
+      return new FileUse(
+          call.hasOpenFlag(FileCall.WRITE_MODES) ? Use.WRITTEN : Use.READ, call.file());
     }
     return call.isSync()
         ? new FileUse(Use.SYNCED, call.file())
         : new FileUse(Use.REPLACED, call.other());
   }
 
-  /** Forgets the syncs and renames so far, such as those of a start. */
+  /** Forgets the syncs and renames recorded so far, such as during startup. */
   public void keepOnlyOpens() {
     uses.removeIf(it -> it.use() == Use.SYNCED || it.use() == Use.REPLACED);
   }

@@ -10,20 +10,24 @@ import java.util.OptionalInt;
 import java.util.stream.IntStream;
 
 /**
- * Opens the data files of a server in its place, and gives it descriptors with high numbers. A
+ * Opens data files on behalf of a server, and gives the server high descriptor numbers for them. A
  * filter sees only the number of a descriptor; so it can let the many writes to sockets pass, each
  * of which would otherwise wait for the supervisor.
  */
 final class HighDescriptors {
-  /** The last one is the highest that {@code select} and the usual limit of open files allow. */
+  /**
+   * The start of the range, which ends at the highest number that {@code select} and the usual
+   * limit of open files allow.
+   */
   static final int FIRST = 768;
 
   private static final int LAST = 1023;
 
   /**
-   * Before Linux 5.19 a signal repeats the call, which then finds the file that it was to create.
+   * Before Linux 5.19 a signal restarts the call, which then finds that the file to create exists
+   * already.
    */
-  static final boolean ARE_POSSIBLE =
+  static final boolean ARE_SUPPORTED =
       System.getProperty("os.version").matches("(5\\.19|[6-9]|\\d\\d)\\b.*");
 
   private static final int CLOSE_ON_EXEC = 0x80000;
@@ -35,7 +39,7 @@ final class HighDescriptors {
   static boolean canOpenFor(CallListener.Call call) throws IOException {
     List<String> theirs = status(call.proc(""));
     List<String> ours = status(SELF);
-    return call.which != SystemCall.OPENAT2
+    return call.syscall != SystemCall.OPENAT2
         && credentials(theirs).equals(credentials(ours))
         && (umask(ours) & ~umask(theirs)) == 0
         && Files.isSameFile(call.proc("ns/mnt"), SELF.resolve("ns/mnt"))
@@ -43,7 +47,7 @@ final class HighDescriptors {
   }
 
   /**
-   * Ends a call that opens a file for writing.
+   * Answers a call that opens a file for writing.
    *
    * @return false if the caller gets a low descriptor after all
    */
@@ -52,20 +56,20 @@ final class HighDescriptors {
     // The open of a pipe would block.
     if (number.isEmpty()
         || !(opening.creates()
-            || opening.has(FileCall.UNNAMED)
+            || opening.hasOpenFlag(FileCall.UNNAMED)
             || Files.isRegularFile(opening.file(), LinkOption.NOFOLLOW_LINKS))) {
       call.proceed();
       return false;
     }
     int flags = (int) opening.amount();
-    int position = call.which == SystemCall.CREAT ? 1 : call.which == SystemCall.OPEN ? 2 : 3;
+    int position = call.syscall == SystemCall.CREAT ? 1 : call.syscall == SystemCall.OPEN ? 2 : 3;
     int mode = (int) call.argument(position) & ~umask(status(call.proc("")));
-    int own = Libc.open(FileCall.exactName(call), flags | CLOSE_ON_EXEC, mode);
-    if (own < 0) {
+    int localDescriptor = Libc.open(FileCall.exactName(call), flags | CLOSE_ON_EXEC, mode);
+    if (localDescriptor < 0) {
       call.proceed(); // so that the kernel gives the error
       return true;
     }
-    return call.endWithCopyOf(own, number.getAsInt(), flags & CLOSE_ON_EXEC);
+    return call.endWithCopyOf(localDescriptor, number.getAsInt(), flags & CLOSE_ON_EXEC);
   }
 
   /**
@@ -81,8 +85,8 @@ final class HighDescriptors {
   }
 
   /**
-   * Whether only Minos gives out the descriptor of this call, since the kernel still has lower
-   * ones.
+   * Whether the call's descriptor must come from Minos: it is high, and the kernel still has lower
+   * numbers to assign.
    */
   static boolean isFromMinos(CallListener.Call call) {
     return (int) call.argument(0) >= FIRST && hasFewDescriptors(call);

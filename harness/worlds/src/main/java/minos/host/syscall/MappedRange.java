@@ -15,7 +15,10 @@ record MappedRange(Path file, long from, long to) {
   private static final Pattern SHARED_MAPPING =
       Pattern.compile("(?m)^(\\w+)-(\\w+) ...s (\\w+) [^/\\n]*(/.*)");
 
-  /** One for each mapping of a file in the folder that the call's addresses overlap. */
+  /**
+   * Returns a range for each shared mapping of a file in the folder that overlaps the call's
+   * address range.
+   */
   static List<MappedRange> of(CallListener.Call call, Path folder) throws IOException {
     List<MappedRange> ranges = new ArrayList<>();
     Matcher mapping =

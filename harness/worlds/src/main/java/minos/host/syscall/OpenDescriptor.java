@@ -16,7 +16,7 @@ record OpenDescriptor(long position, long flags) {
     // As in "pos:\t12\nflags:\t0100001\n".
     String[] lines = Files.readString(call.proc("fdinfo/" + call.descriptor())).split("\n", 3);
     long flags = Long.parseLong(value(lines[1]), 8);
-    if (call.which == SystemCall.PWRITEV2) {
+    if (call.syscall == SystemCall.PWRITEV2) {
       flags |= (call.argument(5) & RWF_DSYNC_OR_SYNC) == 0 ? 0 : FileCall.SYNCHRONOUS;
       flags |= (call.argument(5) & RWF_APPEND) == 0 ? 0 : APPEND;
     }
@@ -35,7 +35,7 @@ record OpenDescriptor(long position, long flags) {
     return isWritable() && (flags & FileCall.SYNCHRONOUS) != 0;
   }
 
-  /** Where a call writes that many bytes. */
+  /** Returns the file position and the length of a write call. */
   UnsyncedData.Write locate(CallListener.Call call, long bytes) throws IOException {
     long given = givenPosition(call);
     // With O_APPEND, Linux ignores the position of a pwrite.
@@ -47,10 +47,10 @@ record OpenDescriptor(long position, long flags) {
 
   /** Negative if the call writes at the position of its descriptor. */
   private static long givenPosition(CallListener.Call call) throws IOException {
-    if (call.which == SystemCall.SPLICE || call.which == SystemCall.COPY_FILE_RANGE) {
-      return call.argument(3) == 0 ? -1 : call.numbers(3, 1)[0];
+    if (call.syscall == SystemCall.SPLICE || call.syscall == SystemCall.COPY_FILE_RANGE) {
+      return call.argument(3) == 0 ? -1 : call.readLongs(3, 1)[0];
     }
-    return Set.of(SystemCall.PWRITE, SystemCall.PWRITEV, SystemCall.PWRITEV2).contains(call.which)
+    return Set.of(SystemCall.PWRITE, SystemCall.PWRITEV, SystemCall.PWRITEV2).contains(call.syscall)
         ? call.argument(3)
         : -1;
   }

@@ -21,8 +21,8 @@ import minos.host.unsynced.UnsyncedData;
 import minos.local.LocalProgram;
 
 /**
- * Watches a plain process, and stands in for its disk and its network: a call goes on, waits,
- * fails, or connects elsewhere. {@link SupervisedServer} sets the rules for that.
+ * Supervises a plain process, and injects its disk and network faults: a call proceeds, waits,
+ * fails, or connects elsewhere. {@link SupervisedServer} sets the rules.
  */
 public final class ProcessSupervisor extends Supervisor {
   private static final int EIO = 5;
@@ -38,23 +38,23 @@ public final class ProcessSupervisor extends Supervisor {
   /** Whether the running server has the slower filter, which needs no {@link HighDescriptors}. */
   private boolean seesAllWrites;
 
-  /** Whether its next start gets that filter. */
+  /** Whether the server gets the slower filter at its next start. */
   private boolean needsAllWrites;
 
   private volatile boolean hasRefusedAsynchronousIo;
   private boolean expectsPowerLoss;
-  private long slowed;
-  private long failed;
+  private long slowedCalls;
+  private long failedCalls;
 
   /**
-   * What a run needs of its supervisors.
+   * The settings of a run's supervisors.
    *
-   * @param calls on files, that are watched
+   * @param calls the file calls to watch
    * @param allowsAsynchronousIo whether the server may use io_uring and AIO, whose syncs no filter
    *     sees
    * @param redirects the port of the relay for a peer's address; empty if connections are left
    *     alone
-   * @param isLog files that are no data, such as the server's messages
+   * @param isLog matches files that are not data, such as the server's message log
    */
   public record Watch(
       WatchedCalls calls,
@@ -63,7 +63,7 @@ public final class ProcessSupervisor extends Supervisor {
       Optional<Function<InetSocketAddress, OptionalInt>> redirects,
       Predicate<Path> isLog,
       CallKinds kinds) {
-    private boolean has(SystemCall call) {
+    private boolean watches(SystemCall call) {
       return call == SystemCall.CONNECT ? redirects.isPresent() : calls != WatchedCalls.NONE;
     }
   }
@@ -76,31 +76,32 @@ public final class ProcessSupervisor extends Supervisor {
   record DiskRule(long syncMillis, boolean isFull, boolean failsSync) {
     static final DiskRule HEALTHY = new DiskRule(0, false, false);
 
-    /** No sync ends before the power does. */
+    /** Every sync blocks until the power loss. */
     static final DiskRule STALLED = new DiskRule(Long.MAX_VALUE, false, false);
   }
 
   /**
-   * Creates one that does not listen yet.
+   * Creates a supervisor that does not listen yet.
    *
-   * @param own a new folder for itself, in the file system of the data
+   * @param workFolder a new working folder for the supervisor, on the same file system as the data
    */
-  public ProcessSupervisor(Path folder, Path own, Watch watch) throws IOException {
+  public ProcessSupervisor(Path folder, Path workFolder, Watch watch) throws IOException {
     super(folder.toRealPath(), watch.isLog(), watch.kinds());
-    this.socket = Files.createDirectories(own).resolve("socket");
+    this.socket = Files.createDirectories(workFolder).resolve("socket");
     this.watch = watch;
     this.files =
         new WatchedData(
-            data,
-            new UnsyncedData(data, own, watch.powerLoss(), watch.isLog()),
+            dataFolder,
+            new UnsyncedData(dataFolder, workFolder, watch.powerLoss(), watch.isLog()),
             watch.isLog(),
             kinds);
-    this.needsAllWrites = !HighDescriptors.ARE_POSSIBLE || watch.calls() == WatchedCalls.ALL_WRITES;
+    this.needsAllWrites =
+        !HighDescriptors.ARE_SUPPORTED || watch.calls() == WatchedCalls.ALL_WRITES;
   }
 
   /** The command that runs a program under this supervisor. */
-  public synchronized LocalProgram around(LocalProgram program) throws IOException {
-    String name = program.words().getFirst();
+  public synchronized LocalProgram prepareLaunch(LocalProgram program) throws IOException {
+    String name = program.commandLine().getFirst();
     Optional<Path> executable =
         (name.contains("/")
                 ? Optional.of(program.folder().toAbsolutePath().resolve(name))
@@ -112,36 +113,40 @@ public final class ProcessSupervisor extends Supervisor {
     forgetRepeats();
     files.beforeStart();
     expectsPowerLoss = false;
-    // It may write through copies of its descriptors, which have low numbers.
+    // The server may write through copies of its descriptors, which have low numbers.
     needsAllWrites |= listener().isPresent() && writtenBytes() == 0;
     seesAllWrites = needsAllWrites;
     listenAt(socket);
-    byte[] filter = new CallFilter(watch::has, seesAllWrites, false).program();
+    byte[] filter = new CallFilter(watch::watches, seesAllWrites, false).program();
     return new LocalProgram(
             List.of(LocalProgram.find("perl").orElseThrow().toString()),
             program.folder(),
             program.environment())
-        .with(QUIET_PERL, "0")
-        .and(CallListener.launching(socket, filter, executable.get().toString(), program.words()));
+        .withEnvironment(QUIET_PERL, "0")
+        .withArguments(
+            CallListener.launcherArguments(
+                socket, filter, executable.get().toString(), program.commandLine()));
   }
 
   @Override
   void handle(CallListener.Call call) {
     try {
-      if (call.which.effect == Effect.ASYNCHRONOUS && !watch.allowsAsynchronousIo()) {
+      if (call.syscall.effect == Effect.ASYNCHRONOUS && !watch.allowsAsynchronousIo()) {
         hasRefusedAsynchronousIo = true;
         call.endWith(ENOSYS); // as on an older kernel, for which most programs have a fallback
-      } else if (call.which != SystemCall.CONNECT) {
-        Optional<FileCall> onFile = FileCall.of(call, data, false);
-        unlessTrapped(
+      } else if (call.syscall != SystemCall.CONNECT) {
+        Optional<FileCall> fileCall = FileCall.of(call, dataFolder, false);
+        answerUnlessTrapped(
             call,
-            onFile,
-            () -> onFile.ifPresentOrElse(it -> obeyRule(call, it), () -> passElsewhere(call)));
-      } else if (!ConnectRedirect.answer(call, watch.redirects().orElseThrow())) {
+            fileCall,
+            () ->
+                fileCall.ifPresentOrElse(
+                    it -> applyDiskRule(call, it), () -> passNonDataCall(call)));
+      } else if (!ConnectRedirect.tryRedirect(call, watch.redirects().orElseThrow())) {
         call.proceed();
       }
     } catch (IOException | RuntimeException e) {
-      passUnread(call, e);
+      passUndecodedCall(call, e);
     }
   }
 
@@ -155,21 +160,23 @@ public final class ProcessSupervisor extends Supervisor {
     files.recordRepeatedSync(file);
   }
 
-  private void passElsewhere(CallListener.Call call) {
-    if (call.which.effect == Effect.FSYNC) {
+  private void passNonDataCall(CallListener.Call call) {
+    if (call.syscall.effect == Effect.FSYNC) {
       files.recordSyncElsewhere(call);
     }
     call.proceed();
   }
 
-  /** Treats a call that is not understood as a sync of everything, if it could be one at all. */
-  private synchronized void passUnread(CallListener.Call call, Exception why) {
-    boolean isOutput = call.which.effect == Effect.WRITE && call.descriptor() <= STANDARD_ERROR;
-    if (call.which == SystemCall.CONNECT || isOutput || !call.isWaiting()) {
+  /**
+   * Treats a call that could not be decoded as a sync of everything, unless it cannot be a sync.
+   */
+  private synchronized void passUndecodedCall(CallListener.Call call, Exception why) {
+    boolean isOutput = call.syscall.effect == Effect.WRITE && call.descriptor() <= STANDARD_ERROR;
+    if (call.syscall == SystemCall.CONNECT || isOutput || !call.isWaiting()) {
       call.proceed();
     } else if (!rule.equals(DiskRule.STALLED)) {
       forgetRepeats();
-      files.missed(call.which, why);
+      files.recordUndecodedCall(call.syscall, why);
       if (FileCall.mayOpenSynchronously(call)) {
         afterLowSynchronousDescriptor();
       }
@@ -177,47 +184,47 @@ public final class ProcessSupervisor extends Supervisor {
     }
   }
 
-  private void obeyRule(CallListener.Call call, FileCall onFile) {
-    boolean grows = onFile.isWrite() || onFile.effect() == Effect.ALLOCATE;
-    if (rule.isFull() && (grows || onFile.creates())) {
-      failed++;
+  private void applyDiskRule(CallListener.Call call, FileCall fileCall) {
+    boolean grows = fileCall.isWrite() || fileCall.effect() == Effect.ALLOCATE;
+    if (rule.isFull() && (grows || fileCall.creates())) {
+      failedCalls++;
       call.endWith(ENOSPC);
-    } else if (rule.failsSync() && onFile.isSync()) {
-      failed++;
+    } else if (rule.failsSync() && fileCall.isSync()) {
+      failedCalls++;
       rule = DiskRule.HEALTHY;
-      kinds.spare(Spared.FAILED_SYNC);
+      kinds.recordSpared(Spared.FAILED_SYNC);
       call.endWith(EIO);
-    } else if (rule.syncMillis() > 0 && onFile.isSync()) {
-      slowed++;
+    } else if (rule.syncMillis() > 0 && fileCall.isSync()) {
+      slowedCalls++;
       if (!rule.equals(DiskRule.STALLED)) {
         CompletableFuture.delayedExecutor(rule.syncMillis(), TimeUnit.MILLISECONDS)
-            .execute(() -> perform(call, onFile));
+            .execute(() -> perform(call, fileCall));
       }
     } else {
-      perform(call, onFile);
+      perform(call, fileCall);
     }
   }
 
-  private synchronized void perform(CallListener.Call call, FileCall onFile) {
+  private synchronized void perform(CallListener.Call call, FileCall fileCall) {
     try {
-      files.record(call, onFile);
-      if (!seesAllWrites && onFile.has(FileCall.WRITE_MODES)) {
-        openForServer(call, onFile);
+      files.record(call, fileCall);
+      if (!seesAllWrites && fileCall.hasOpenFlag(FileCall.WRITE_MODES)) {
+        openForServer(call, fileCall);
         return;
       }
-      if (onFile.effect() == Effect.DUPLICATE
+      if (fileCall.effect() == Effect.DUPLICATE
           && !copiesToStandardDescriptor(call)
           && OpenDescriptor.of(call).isSynchronous()) {
         afterLowSynchronousDescriptor();
       }
       call.proceed();
     } catch (IOException | RuntimeException e) {
-      passUnread(call, e);
+      passUndecodedCall(call, e);
     }
   }
 
   private static boolean copiesToStandardDescriptor(CallListener.Call call) {
-    return (call.which == SystemCall.DUP2 || call.which == SystemCall.DUP3)
+    return (call.syscall == SystemCall.DUP2 || call.syscall == SystemCall.DUP3)
         && (int) call.argument(1) <= STANDARD_ERROR;
   }
 
@@ -230,8 +237,8 @@ public final class ProcessSupervisor extends Supervisor {
       call.proceed();
     }
     if (!isHigh
-        && opening.has(FileCall.SYNCHRONOUS)
-        && (opening.has(FileCall.CREATE) || Files.exists(opening.file()))) {
+        && opening.hasOpenFlag(FileCall.SYNCHRONOUS)
+        && (opening.hasOpenFlag(FileCall.CREATE) || Files.exists(opening.file()))) {
       afterLowSynchronousDescriptor();
     }
   }
@@ -239,18 +246,18 @@ public final class ProcessSupervisor extends Supervisor {
   /** Each write through such a descriptor is a sync, and only the slower filter sees it. */
   private void afterLowSynchronousDescriptor() {
     if (!seesAllWrites) {
-      files.blindTo(Spared.UNSEEN_SYNCHRONOUS_WRITES);
+      files.markUntrackable(Spared.UNSEEN_SYNCHRONOUS_WRITES);
       needsAllWrites = true;
     }
   }
 
-  /** Takes all data for durable as it is now. */
+  /** Marks all current data as durable. */
   public synchronized void syncAll() throws IOException {
     forgetRepeats();
     files.syncAll();
   }
 
-  /** Says that Minos itself may change the files, which no power loss must undo. */
+  /** Records that Minos itself may change the files; a power loss must not undo these changes. */
   public synchronized void expectForeignChanges() {
     files.expectForeignChanges();
   }
@@ -259,31 +266,36 @@ public final class ProcessSupervisor extends Supervisor {
     return hasRefusedAsynchronousIo;
   }
 
-  synchronized void use(DiskRule next) {
+  synchronized void setDiskRule(DiskRule next) {
     forgetRepeats();
     rule = next;
   }
 
   synchronized Saboteur.Report report() {
-    return new Saboteur.Report("real", "", rule.syncMillis(), rule.isFull(), slowed, failed);
+    return new Saboteur.Report(
+        "real", "", rule.syncMillis(), rule.isFull(), slowedCalls, failedCalls);
   }
 
-  /** If it has seen no write, as with mapped files, the size of what was opened for writing. */
-  synchronized long written() throws IOException {
+  /**
+   * The number of bytes written; if no write was seen, as with mapped files, the size of the files
+   * opened for writing.
+   */
+  synchronized long estimateWrittenBytes() throws IOException {
     return writtenBytes() > 0 ? writtenBytes() : files.writableBytes();
   }
 
   /**
-   * Looks at every call from now on, so that the loss also takes a write just after the last sync.
+   * Inspects every call from now on, so that the power loss also drops a write just after the last
+   * sync.
    */
   synchronized void expectPowerLoss() {
     forgetRepeats();
     expectsPowerLoss = true;
   }
 
-  /** From now on no sync ends, so that a power loss can also take what is overwritten. */
+  /** Blocks all syncs from now on, so that a power loss can also undo overwrites. */
   synchronized void stall(Instant changedSince) throws IOException {
-    use(DiskRule.STALLED);
+    setDiskRule(DiskRule.STALLED);
     files.copyFilesInUse(changedSince);
   }
 
@@ -291,12 +303,12 @@ public final class ProcessSupervisor extends Supervisor {
     return rule.equals(DiskRule.STALLED);
   }
 
-  /** See {@link UnsyncedData#lose}. */
-  WatchedData.PowerLoss lose(Optional<SplittableRandom> random) throws IOException {
+  /** See {@link UnsyncedData#dropUnsynced}. */
+  WatchedData.PowerLoss dropUnsynced(Optional<SplittableRandom> random) throws IOException {
     listener().ifPresent(CallListener::awaitEnd);
     synchronized (this) {
       forgetRepeats();
-      return files.lose(random);
+      return files.dropUnsynced(random);
     }
   }
 }

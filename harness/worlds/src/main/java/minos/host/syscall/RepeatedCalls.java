@@ -12,16 +12,19 @@ import minos.host.syscall.SystemCall.Effect;
 import minos.time.RealTime;
 
 /**
- * The writes and syncs that a thread has just made on a descriptor. While no fault is active, their
- * repeats go on without a look at {@code /proc}, which takes most of the time of a call. Used under
- * the lock of its supervisor.
+ * A cache of the writes and syncs that each thread has just made on a descriptor. While no fault is
+ * active, repeats of these calls proceed without reading {@code /proc}, which takes most of the
+ * time of a call. Used under the lock of its supervisor.
  */
 final class RepeatedCalls {
-  /** What was written for this long after a sync that passed may count as synced, too. */
+  /**
+   * The lifetime of the cache. Data written this long after a cached sync may count as synced, too.
+   */
   private static final long LIFETIME_NANOS = 100_000_000;
 
   /**
-   * So many calls are looked at in each lifetime, so that a power loss of a slow store is exact.
+   * The number of calls that are fully inspected in each lifetime, so that a power loss of a slow
+   * store is exact.
    */
   private static final int EXACT_CALLS = 10;
 
@@ -29,43 +32,46 @@ final class RepeatedCalls {
   private final Set<Path> synced = new HashSet<>();
   private final Runnable expiry;
   private int exactCalls;
-  private long forgottenNanos = RealTime.systemNanos();
+  private long clearedAtNanos = RealTime.systemNanos();
 
   /**
-   * @param expiry runs a lifetime after a sync has passed: no further call may come, while unseen
-   *     writes make the file grow
+   * Creates an empty cache.
+   *
+   * @param expiry runs one lifetime after a cached sync, because no further call may come while
+   *     unseen writes make the file grow
    */
   RepeatedCalls(Runnable expiry) {
     this.expiry = expiry;
   }
 
-  /**
-   * Any other call than a write or a sync may give a descriptor another file, or a file another
-   * name.
-   */
+  /** Any call other than a write or a sync may reassign a descriptor or rename a file. */
   boolean areOutdatedBy(CallListener.Call call) {
-    return (call.which.effect != Effect.WRITE && call.which.effect != Effect.FSYNC) || areExpired();
+    return (call.syscall.effect != Effect.WRITE && call.syscall.effect != Effect.FSYNC)
+        || areExpired();
   }
 
   boolean areExpired() {
-    return RealTime.systemNanos() - forgottenNanos > LIFETIME_NANOS;
+    return RealTime.systemNanos() - clearedAtNanos > LIFETIME_NANOS;
   }
 
   /**
-   * @param counter gets the bytes that each repeat writes
+   * Caches a call, if its repeats need no inspection.
+   *
+   * @param counter receives the number of bytes that each repeat writes
    */
-  void remember(CallListener.Call call, FileCall onFile, LongConsumer counter) {
+  void remember(CallListener.Call call, FileCall fileCall, LongConsumer counter) {
     if (++exactCalls < EXACT_CALLS) {
       return;
     }
-    Path file = onFile.file();
-    if (onFile.effect() == Effect.WRITE
-        && (call.which == SystemCall.WRITE || call.which == SystemCall.PWRITE)) {
+    Path file = fileCall.file();
+    if (fileCall.effect() == Effect.WRITE
+        && (call.syscall == SystemCall.WRITE || call.syscall == SystemCall.PWRITE)) {
       counters.put(key(call), counter);
-    } else if (call.which.effect == Effect.FSYNC
+    } else if (call.syscall.effect == Effect.FSYNC
         && HighDescriptors.isFromMinos(call)
         && !file.toString().endsWith(" (deleted)")) {
-      // Another descriptor may become a folder's unseen, whose sync must not be missed.
+      // Any other descriptor may be reused for a folder unnoticed, and a sync of a folder must not
+      // be missed.
       counters.put(
           key(call),
           any -> {
@@ -78,8 +84,8 @@ final class RepeatedCalls {
     }
   }
 
-  /** Lets a call go on if it is a repeat, and returns whether it is. */
-  boolean passes(CallListener.Call call) {
+  /** Lets a call proceed if it is a repeat, and returns whether it was a repeat. */
+  boolean tryPass(CallListener.Call call) {
     LongConsumer counter = counters.get(key(call));
     if (counter != null) {
       counter.accept(call.argument(2));
@@ -88,18 +94,21 @@ final class RepeatedCalls {
     return counter != null;
   }
 
-  /** Returns the files whose syncs have passed since the last time. */
-  Set<Path> forget() {
+  /**
+   * Clears the cache, and returns the files that cached calls have synced since it was last
+   * cleared.
+   */
+  Set<Path> clear() {
     Set<Path> files = Set.copyOf(synced);
     synced.clear();
     counters.clear();
     exactCalls = 0;
-    forgottenNanos = RealTime.systemNanos();
+    clearedAtNanos = RealTime.systemNanos();
     return files;
   }
 
   /** The id of a thread has at most 22 bits, and the number of a call 10. */
   private static long key(CallListener.Call call) {
-    return call.argument(0) << 32 | (long) call.thread << 10 | call.which.number;
+    return call.argument(0) << 32 | (long) call.thread << 10 | call.syscall.number;
   }
 }

@@ -17,14 +17,15 @@ import minos.time.Polling;
 import minos.time.WallClock;
 
 /**
- * The faults that a {@link ProcessSupervisor} gives a plain process: of its disk, and at its calls.
+ * Injects disk faults and system call faults into a plain process, through its {@link
+ * ProcessSupervisor}.
  */
 public final class SupervisedServer implements Saboteur {
   /** Long enough for a server to acknowledge writes whose sync it has not awaited. */
-  private static final Duration STALL = Duration.ofMillis(60);
+  private static final Duration STALL_DURATION = Duration.ofMillis(60);
 
-  private static final Duration BEFORE_STALL = Duration.ofMillis(30);
-  private static final Duration RECENT = Duration.ofSeconds(2);
+  private static final Duration DELAY_BEFORE_STALL = Duration.ofMillis(30);
+  private static final Duration RECENT_CHANGE_WINDOW = Duration.ofSeconds(2);
   private static final Pattern EINTR = Pattern.compile("(?i)interrupted system call|EINTR");
   private static final String SLOW = "slow ";
 
@@ -33,7 +34,7 @@ public final class SupervisedServer implements Saboteur {
   private final CallStriker calls;
 
   /** Not from the seed: what is unsynced differs from run to run anyway. */
-  private final SplittableRandom chance = new SplittableRandom(UniqueNumber.next());
+  private final SplittableRandom random = new SplittableRandom(UniqueNumber.next());
 
   private volatile Optional<WatchedData.PowerLoss> loss = Optional.empty();
   private volatile long writtenBeforeLoss;
@@ -47,7 +48,7 @@ public final class SupervisedServer implements Saboteur {
             supervisor,
             () -> {
               node.kill();
-              loseUnsynced(chance.nextBoolean());
+              loseUnsynced(random.nextBoolean());
             });
   }
 
@@ -59,20 +60,19 @@ public final class SupervisedServer implements Saboteur {
   public void pauseAndStall() throws FaultNotInjected {
     calls.release(); // a held thread cannot be paused
     supervisor.expectPowerLoss();
-    Polling.pause(BEFORE_STALL);
+    Polling.pause(DELAY_BEFORE_STALL);
     node.pause();
     try {
-      supervisor.stall(WallClock.now().minus(RECENT));
+      supervisor.stall(WallClock.now().minus(RECENT_CHANGE_WINDOW));
     } catch (IOException e) {
       throw new FaultNotInjected(node.name() + ": cannot read its files: " + e.getMessage(), e);
     }
   }
 
   /**
-   * Lets the server run for a moment in which no sync ends, kills it, and takes away what it has
-   * not synced.
+   * Lets the server run briefly with all syncs blocked, kills it, and discards its unsynced data.
    *
-   * @param tears whether a random part of that survives
+   * @param tears whether a random part of the unsynced data survives
    */
   public void losePower(boolean tears) throws FaultNotInjected {
     try {
@@ -81,19 +81,19 @@ public final class SupervisedServer implements Saboteur {
           pauseAndStall();
           node.resume();
         }
-        Polling.pause(STALL);
+        Polling.pause(STALL_DURATION);
       }
       node.kill();
     } finally {
-      supervisor.use(ProcessSupervisor.DiskRule.HEALTHY);
+      supervisor.setDiskRule(ProcessSupervisor.DiskRule.HEALTHY);
     }
     loseUnsynced(tears);
   }
 
   private void loseUnsynced(boolean tears) throws FaultNotInjected {
     try {
-      writtenBeforeLoss = supervisor.written();
-      loss = Optional.of(supervisor.lose(Optional.of(chance).filter(any -> tears)));
+      writtenBeforeLoss = supervisor.estimateWrittenBytes();
+      loss = Optional.of(supervisor.dropUnsynced(Optional.of(random).filter(any -> tears)));
     } catch (IOException e) {
       throw new FaultNotInjected(node.name() + ": cannot change its files: " + e.getMessage(), e);
     }
@@ -104,21 +104,19 @@ public final class SupervisedServer implements Saboteur {
     if (!node.state().isGone() || loss.isEmpty()) {
       return new DiskUse("{data}", written(), OptionalLong.empty(), 0);
     }
-    UnsyncedData.Loss taken = loss.get().taken();
+    UnsyncedData.Loss lostData = loss.get().lostData();
     return new DiskUse(
         "{data}",
-        Math.max(written(), taken.bytes()),
-        OptionalLong.of(taken.bytes()),
+        Math.max(written(), lostData.bytes()),
+        OptionalLong.of(lostData.bytes()),
         0,
-        taken.files(),
-        taken.names(),
-        loss.get().spared().map(SystemCalls.Spared::what),
-        taken.isOnlyPosix());
+        lostData.files(),
+        lostData.names(),
+        loss.get().spared().map(SystemCalls.Spared::description),
+        lostData.isOnlyPosix());
   }
 
-  /**
-   * Whether the server has exited over an EINTR that it would not have got without its supervisor.
-   */
+  /** Whether the server has exited because of an EINTR that its supervisor caused. */
   public boolean hasCausedExit() {
     return supervisor.listener().filter(CallListener::hasLostCall).isPresent()
         && EINTR.matcher(node.lastWords()).find();
@@ -126,7 +124,7 @@ public final class SupervisedServer implements Saboteur {
 
   private long written() throws FaultNotInjected {
     try {
-      return Math.max(writtenBeforeLoss, supervisor.written());
+      return Math.max(writtenBeforeLoss, supervisor.estimateWrittenBytes());
     } catch (IOException e) {
       throw new FaultNotInjected(node.name() + ": cannot read its files: " + e.getMessage(), e);
     }
@@ -136,15 +134,15 @@ public final class SupervisedServer implements Saboteur {
   public Report obey(String order) throws FaultNotInjected {
     switch (order) {
       case "report" -> {}
-      case "none" -> supervisor.use(ProcessSupervisor.DiskRule.HEALTHY);
-      case "full" -> supervisor.use(new ProcessSupervisor.DiskRule(0, true, false));
-      case "fail" -> supervisor.use(new ProcessSupervisor.DiskRule(0, false, true));
+      case "none" -> supervisor.setDiskRule(ProcessSupervisor.DiskRule.HEALTHY);
+      case "full" -> supervisor.setDiskRule(new ProcessSupervisor.DiskRule(0, true, false));
+      case "fail" -> supervisor.setDiskRule(new ProcessSupervisor.DiskRule(0, false, true));
       default -> {
         if (!order.startsWith(SLOW)) {
           throw new FaultNotInjected(
               node.name() + " does not support '" + order + "', only disk faults");
         }
-        supervisor.use(
+        supervisor.setDiskRule(
             new ProcessSupervisor.DiskRule(
                 Long.parseLong(order.substring(SLOW.length())), false, false));
       }

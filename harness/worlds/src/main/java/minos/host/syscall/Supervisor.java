@@ -12,7 +12,7 @@ import minos.cluster.SystemCalls;
 
 /**
  * Watches the system calls of one server, over all its restarts: counts their kinds, and holds the
- * one that a {@link CallTrap} waits for. A subclass answers the others.
+ * call that a {@link CallTrap} waits for. A subclass answers all other calls.
  */
 public abstract sealed class Supervisor implements AutoCloseable
     permits ContainerSupervisor, ProcessSupervisor {
@@ -21,7 +21,7 @@ public abstract sealed class Supervisor implements AutoCloseable
 
   static final int ENOSPC = 28;
 
-  final Path data;
+  final Path dataFolder;
   final CallKinds kinds;
 
   private final Predicate<Path> isLog;
@@ -32,15 +32,13 @@ public abstract sealed class Supervisor implements AutoCloseable
   private long writtenBytes;
   private volatile boolean isSteady;
 
-  Supervisor(Path data, Predicate<Path> isLog, CallKinds kinds) {
-    this.data = data;
+  Supervisor(Path dataFolder, Predicate<Path> isLog, CallKinds kinds) {
+    this.dataFolder = dataFolder;
     this.isLog = isLog;
     this.kinds = kinds;
   }
 
-  /**
-   * Finds out what a call is about, and then answers it, usually through {@link #unlessTrapped}.
-   */
+  /** Decodes a call and answers it, usually through {@link #answerUnlessTrapped}. */
   abstract void handle(CallListener.Call call);
 
   /** Whether {@link RepeatedCalls} may pass without {@link #handle}. */
@@ -48,10 +46,10 @@ public abstract sealed class Supervisor implements AutoCloseable
     return true;
   }
 
-  /** Gets a file whose syncs have passed in that way. */
+  /** Called for each file that was synced by {@link RepeatedCalls}. */
   void afterRepeatedSync(Path file) {}
 
-  /** Waits for the next start of the server, in place of the previous one. */
+  /** Replaces the listener with a new one for the next start of the server. */
   public synchronized void listenAt(Path next) throws IOException {
     close();
     latestCalls.clear();
@@ -67,7 +65,7 @@ public abstract sealed class Supervisor implements AutoCloseable
       if (repeats.areOutdatedBy(call)) {
         forgetRepeats();
       }
-      if (repeats.passes(call)) {
+      if (repeats.tryPass(call)) {
         return;
       }
     }
@@ -75,7 +73,7 @@ public abstract sealed class Supervisor implements AutoCloseable
   }
 
   synchronized void forgetRepeats() {
-    repeats.forget().forEach(this::afterRepeatedSync);
+    repeats.clear().forEach(this::afterRepeatedSync);
   }
 
   private synchronized void expireRepeats() {
@@ -85,37 +83,37 @@ public abstract sealed class Supervisor implements AutoCloseable
   }
 
   /**
-   * Counts a call, and answers it now or when its trap lets it go.
+   * Counts a call, and answers it now or when the trap releases it.
    *
-   * @param onFile empty if it is on no file of the data folder
+   * @param fileCall empty if the call is not on a file in the data folder
    */
-  synchronized void unlessTrapped(
-      CallListener.Call call, Optional<FileCall> onFile, Runnable answer) {
-    Optional<String> kind = onFile.flatMap(it -> count(call, it));
+  synchronized void answerUnlessTrapped(
+      CallListener.Call call, Optional<FileCall> fileCall, Runnable answer) {
+    Optional<String> kind = fileCall.flatMap(it -> count(call, it));
     if (trap.isEmpty()
         || !trap.get()
-            .holds(
+            .tryHold(
                 call.thread,
                 kind,
-                kind.isEmpty() ? "" : within(onFile.orElseThrow()).toString(),
+                kind.isEmpty() ? "" : relativePath(fileCall.orElseThrow()).toString(),
                 answer,
                 () -> call.endWith(ENOSPC))) {
       answer.run();
     }
   }
 
-  /** Returns its kind; empty for calls that are no crash points. */
-  private Optional<String> count(CallListener.Call call, FileCall onFile) {
-    String name = onFile.name();
-    if (name.isEmpty() || isLog.test(onFile.file())) {
+  /** Counts a call and returns its kind; empty if the call is not a crash point. */
+  private Optional<String> count(CallListener.Call call, FileCall fileCall) {
+    String name = fileCall.name();
+    if (name.isEmpty() || isLog.test(fileCall.file())) {
       return Optional.empty();
     }
-    Path file = within(onFile);
-    writtenBytes += onFile.isWrite() ? onFile.amount() : 0;
+    Path file = relativePath(fileCall);
+    writtenBytes += fileCall.isWrite() ? fileCall.amount() : 0;
     if (trap.isEmpty() && letsRepeatsPass()) {
       repeats.remember(
           call,
-          onFile,
+          fileCall,
           bytes -> {
             writtenBytes += bytes;
             String unused = kinds.count(name, file, latestCalls, isSteady);
@@ -124,32 +122,32 @@ public abstract sealed class Supervisor implements AutoCloseable
     return Optional.of(kinds.count(name, file, latestCalls, isSteady));
   }
 
-  private Path within(FileCall call) {
-    return data.relativize(call.file().startsWith(data) ? call.file() : call.other());
+  private Path relativePath(FileCall call) {
+    return dataFolder.relativize(call.file().startsWith(dataFolder) ? call.file() : call.other());
   }
 
-  /** The bytes of all writes to the data that it has seen. */
+  /** The total size of all observed writes to data files. */
   synchronized long writtenBytes() {
     return writtenBytes;
   }
 
-  synchronized CallTrap set(CallPoint wanted) {
+  synchronized CallTrap setTrap(CallPoint wanted) {
     forgetRepeats();
     trap = Optional.of(new CallTrap(wanted, kinds));
     return trap.get();
   }
 
   /** Removes a trap if it is still set, and then answers the call that it holds. */
-  synchronized void remove(CallTrap set, Consumer<CallTrap> answer) {
-    if (trap.equals(Optional.of(set))) {
+  synchronized void removeTrap(CallTrap expectedTrap, Consumer<CallTrap> answer) {
+    if (trap.equals(Optional.of(expectedTrap))) {
       trap = Optional.empty();
-      answer.accept(set);
+      answer.accept(expectedTrap);
     }
   }
 
-  synchronized void removeUnlessSprung(CallTrap set) {
-    if (!set.sprung.isDone()) {
-      remove(set, any -> {});
+  synchronized void removeUnlessTriggered(CallTrap expectedTrap) {
+    if (!expectedTrap.triggered.isDone()) {
+      removeTrap(expectedTrap, any -> {});
     }
   }
 

@@ -38,10 +38,10 @@ public record SupervisorProbe(Optional<String> filesObstacle, Optional<String> c
     if (!System.getProperty("os.name").equals("Linux")
         || !ProcFolder.exists()
         || !(SystemCall.IS_X86 || SystemCall.IS_ARM)) {
-      return neither("Minos watches system calls only on Linux, on x86-64 or arm64");
+      return unsupported("Minos watches system calls only on Linux, on x86-64 or arm64");
     }
     if (LocalProgram.find("perl").isEmpty()) {
-      return neither("Minos needs perl to watch system calls");
+      return unsupported("Minos needs perl to watch system calls");
     }
     try {
       Path folder = Files.createTempDirectory("minos-calls");
@@ -51,7 +51,7 @@ public record SupervisorProbe(Optional<String> filesObstacle, Optional<String> c
         Folders.deleteTemporary(folder);
       }
     } catch (IOException | LinkageError e) {
-      return neither("Minos cannot watch system calls here: " + e.getMessage());
+      return unsupported("Minos cannot watch system calls here: " + e.getMessage());
     }
   }
 
@@ -73,11 +73,11 @@ public record SupervisorProbe(Optional<String> filesObstacle, Optional<String> c
                     kinds))) {
       CommandResult result =
           supervisor
-              .around(LocalProgram.of("perl", "-e", PROGRAM).in(data))
+              .prepareLaunch(LocalProgram.of("perl", "-e", PROGRAM).inFolder(data))
               .run(Duration.ofSeconds(20));
-      // Linux 5.0 to 5.4 deliver a call, but cannot let it go on.
+      // Linux 5.0 to 5.4 deliver a call, but cannot continue it.
       if (kinds.count().seen() == 0 || !Files.exists(data.resolve("folder/file"))) {
-        return neither(
+        return unsupported(
             "this kernel or container does not let Minos watch system calls ("
                 + result.output().strip()
                 + ")");
@@ -91,7 +91,7 @@ public record SupervisorProbe(Optional<String> filesObstacle, Optional<String> c
     }
   }
 
-  private static SupervisorProbe neither(String why) {
+  private static SupervisorProbe unsupported(String why) {
     return new SupervisorProbe(Optional.of(why), Optional.of(why));
   }
 }

@@ -54,8 +54,8 @@ enum SystemCall {
   static final boolean IS_X86 = System.getProperty("os.arch").matches("amd64|x86_64");
   static final boolean IS_ARM = System.getProperty("os.arch").equals("aarch64");
 
-  /** Those that {@code filter.pl} makes: prctl, seccomp and sendmsg. */
-  static final String OF_LAUNCHER = IS_X86 ? "157,317,46" : "167,277,211";
+  /** The numbers of the calls that {@code filter.pl} makes: prctl, seccomp and sendmsg. */
+  static final String LAUNCHER_CALL_NUMBERS = IS_X86 ? "157,317,46" : "167,277,211";
 
   private static final Map<Integer, SystemCall> BY_NUMBER =
       Stream.of(values())
@@ -85,7 +85,7 @@ enum SystemCall {
     CONNECT
   }
 
-  /** How the arguments name a file; a rename and a link name their second one likewise. */
+  /** How the arguments name a file; a rename and a link name their second file in the same way. */
   enum Target {
     NONE,
     DESCRIPTOR,
@@ -98,15 +98,15 @@ enum SystemCall {
   final int number;
   final Target target;
 
-  /** The position of the argument at which its target begins. */
-  final int first;
+  /** The index of the first argument that names the target. */
+  final int targetArgument;
 
   SystemCall(Effect effect, int x86, int arm, Target target) {
     this(effect, x86, arm, target, 0);
   }
 
-  SystemCall(Effect effect, int x86, int arm, Target target, int first) {
-    this.first = first;
+  SystemCall(Effect effect, int x86, int arm, Target target, int targetArgument) {
+    this.targetArgument = targetArgument;
     this.effect = effect;
     this.number = System.getProperty("os.arch").equals("aarch64") ? arm : x86;
     this.target = target;

@@ -15,15 +15,15 @@ import minos.log.MinosLog;
 import minos.time.WallClock;
 
 /**
- * Passes the calls of a server on to its {@link UnsyncedData}, and knows what a power loss must
- * spare because Minos could not see it. Used under the lock of its supervisor.
+ * Forwards the calls of a server to its {@link UnsyncedData}, and tracks which data a power loss
+ * must keep because Minos could not observe it. Used under the lock of its supervisor.
  */
 final class WatchedData {
   private static final MinosLog LOG = MinosLog.of(WatchedData.class);
   private static final int FALLOC_FL_KEEP_SIZE = 1;
 
   /** By default, Linux looks every 5 s for data that has been dirty for 30 s. */
-  private static final Duration WRITE_BACK = Duration.ofSeconds(35);
+  private static final Duration WRITE_BACK_DELAY = Duration.ofSeconds(35);
 
   private final Path folder;
   private final UnsyncedData data;
@@ -31,12 +31,12 @@ final class WatchedData {
   private final CallKinds kinds;
 
   /** Why the running server may sync anything without a call that Minos sees. */
-  private Optional<Spared> blindness = Optional.empty();
+  private Optional<Spared> untrackableReason = Optional.empty();
 
-  /** When a call was first not understood, since the server has started. */
-  private Optional<Instant> firstMiss = Optional.empty();
+  /** The time of the first undecodable call since the server started. */
+  private Optional<Instant> firstUndecodedAt = Optional.empty();
 
-  /** Whether no write or sync was understood since the latest call that was not. */
+  /** Whether no write or sync has been decoded since the latest undecodable call. */
   private boolean isInDoubt;
 
   private boolean isCopyIncomplete;
@@ -47,7 +47,7 @@ final class WatchedData {
    *
    * @param spared why it proves nothing; empty if it is effective
    */
-  record PowerLoss(UnsyncedData.Loss taken, Optional<Spared> spared) {}
+  record PowerLoss(UnsyncedData.Loss lostData, Optional<Spared> spared) {}
 
   WatchedData(Path folder, UnsyncedData data, Predicate<Path> isLog, CallKinds kinds) {
     this.folder = folder;
@@ -57,32 +57,32 @@ final class WatchedData {
   }
 
   /** Called just before a call takes place. */
-  void record(CallListener.Call call, FileCall onFile) throws IOException {
+  void record(CallListener.Call call, FileCall fileCall) throws IOException {
     data.endCallOf(call.thread);
-    if (isLog.test(onFile.file())) {
+    if (isLog.test(fileCall.file())) {
       return;
     }
-    Path name = onFile.file();
-    Path other = onFile.other();
-    switch (onFile.effect()) {
-      case OPEN -> open(onFile);
-      case WRITE -> data.write(other, OpenDescriptor.of(call).locate(call, onFile.amount()));
+    Path name = fileCall.file();
+    Path other = fileCall.other();
+    switch (fileCall.effect()) {
+      case OPEN -> open(fileCall);
+      case WRITE -> data.write(other, OpenDescriptor.of(call).locate(call, fileCall.amount()));
       case SYNCHRONOUS_WRITE ->
-          data.writeSynchronously(other, OpenDescriptor.of(call).locate(call, onFile.amount()));
+          data.writeSynchronously(other, OpenDescriptor.of(call).locate(call, fileCall.amount()));
       case MAP -> map(call, other);
-      case TRUNCATE -> data.truncate(name, other, onFile.amount());
-      case ALLOCATE -> allocate(call, onFile);
-      case FSYNC -> data.sync(name, other, call.which == SystemCall.FDATASYNC);
+      case TRUNCATE -> data.truncate(name, other, fileCall.amount());
+      case ALLOCATE -> allocate(call, fileCall);
+      case FSYNC -> data.sync(name, other, call.syscall == SystemCall.FDATASYNC);
       case SYNC_RANGE -> syncMappings(call);
       case SYNC_ALL -> data.syncAll();
       case RENAME -> rename(name, other);
       case LINK, SYMLINK -> data.link(name, other);
       case MKDIR -> data.createFolder(name);
       case UNLINK -> data.remove(name);
-      case ASYNCHRONOUS -> blindTo(Spared.ASYNCHRONOUS_IO);
+      case ASYNCHRONOUS -> markUntrackable(Spared.ASYNCHRONOUS_IO);
       case DUPLICATE, CONNECT -> {}
     }
-    if (onFile.isWrite() || onFile.isSync()) {
+    if (fileCall.isWrite() || fileCall.isSync()) {
       isInDoubt = false;
     }
   }
@@ -90,9 +90,9 @@ final class WatchedData {
   private void open(FileCall call) throws IOException {
     if (call.creates()) {
       data.create(call.file());
-    } else if (!call.has(FileCall.EXCLUSIVE) && Files.isWritable(call.file())) {
+    } else if (!call.hasOpenFlag(FileCall.EXCLUSIVE) && Files.isWritable(call.file())) {
       data.openForWriting(call.file());
-      if (call.has(FileCall.TRUNCATE)) {
+      if (call.hasOpenFlag(FileCall.TRUNCATE)) {
         data.truncate(call.file(), call.file(), 0);
       }
     }
@@ -104,14 +104,14 @@ final class WatchedData {
     }
   }
 
-  private void allocate(CallListener.Call call, FileCall onFile) throws IOException {
+  private void allocate(CallListener.Call call, FileCall fileCall) throws IOException {
     int mode = (int) call.argument(1);
     if ((mode & ~FALLOC_FL_KEEP_SIZE) != 0) {
-      // No power loss undoes a punched hole, so what came before it must stay, too.
-      data.sync(onFile.file(), onFile.other(), false);
+      // No power loss undoes a punched hole, so earlier writes must survive, too.
+      data.sync(fileCall.file(), fileCall.other(), false);
     }
     long size = (mode & FALLOC_FL_KEEP_SIZE) == 0 ? call.argument(2) + call.argument(3) : 0;
-    data.allocate(onFile.file(), onFile.other(), size);
+    data.allocate(fileCall.file(), fileCall.other(), size);
   }
 
   private void syncMappings(CallListener.Call call) throws IOException {
@@ -125,7 +125,7 @@ final class WatchedData {
 
   private void rename(Path from, Path to) throws IOException {
     if (!data.rename(from, to)) {
-      kinds.spare(Spared.FOLDER_RENAME);
+      kinds.recordSpared(Spared.FOLDER_RENAME);
     }
   }
 
@@ -138,28 +138,26 @@ final class WatchedData {
     try {
       data.sync(file, file, true);
     } catch (IOException e) {
-      missed(SystemCall.FSYNC, e);
+      recordUndecodedCall(SystemCall.FSYNC, e);
     }
   }
 
-  /**
-   * A call that is not understood may have synced anything so far, but nothing that comes later.
-   */
-  void missed(SystemCall call, Exception why) {
-    if (firstMiss.isEmpty()) {
+  /** Records an undecodable call, which may have synced any earlier write, but no later write. */
+  void recordUndecodedCall(SystemCall call, Exception why) {
+    if (firstUndecodedAt.isEmpty()) {
       LOG.warn("the call {} in {} was not understood: {}", call, folder, why.toString());
-      firstMiss = Optional.of(WallClock.now());
+      firstUndecodedAt = Optional.of(WallClock.now());
     }
     isInDoubt = true;
     try {
       data.syncAll();
     } catch (IOException e) {
-      blindTo(Spared.UNREADABLE_CALLS);
+      markUntrackable(Spared.UNREADABLE_CALLS);
     }
   }
 
-  void blindTo(Spared unseen) {
-    blindness = Optional.of(unseen);
+  void markUntrackable(Spared unseen) {
+    untrackableReason = Optional.of(unseen);
   }
 
   void expectForeignChanges() {
@@ -173,14 +171,14 @@ final class WatchedData {
   void beforeStart() throws IOException {
     keepUnseenChanges();
     data.afterExit();
-    blindness = Optional.empty();
-    firstMiss = Optional.empty();
+    untrackableReason = Optional.empty();
+    firstUndecodedAt = Optional.empty();
     isInDoubt = false;
     isCopyIncomplete = false;
   }
 
   private void keepUnseenChanges() throws IOException {
-    if (expectsForeignChanges || blindness.isPresent()) {
+    if (expectsForeignChanges || untrackableReason.isPresent()) {
       data.syncAll();
       expectsForeignChanges = false;
     }
@@ -194,21 +192,22 @@ final class WatchedData {
     return data.writableBytes();
   }
 
-  /** See {@link UnsyncedData#lose}. */
-  PowerLoss lose(Optional<SplittableRandom> random) throws IOException {
-    Optional<Spared> spared = blindness.isPresent() ? blindness : sparedFiles();
+  /** See {@link UnsyncedData#dropUnsynced}. */
+  PowerLoss dropUnsynced(Optional<SplittableRandom> random) throws IOException {
+    Optional<Spared> spared =
+        untrackableReason.isPresent() ? untrackableReason : reasonToSpareFiles();
     keepUnseenChanges();
-    data.writeBack(WallClock.now().minus(WRITE_BACK));
-    UnsyncedData.Loss taken = data.lose(random);
-    if (spared.isEmpty() && isInDoubt && taken.bytes() == 0) {
+    data.writeBack(WallClock.now().minus(WRITE_BACK_DELAY));
+    UnsyncedData.Loss lostData = data.dropUnsynced(random);
+    if (spared.isEmpty() && isInDoubt && lostData.bytes() == 0) {
       spared = Optional.of(Spared.UNREADABLE_CALLS);
     }
-    spared.ifPresent(kinds::spare);
-    return new PowerLoss(taken, spared);
+    spared.ifPresent(kinds::recordSpared);
+    return new PowerLoss(lostData, spared);
   }
 
-  private Optional<Spared> sparedFiles() throws IOException {
-    if (firstMiss.isPresent() && data.hasUntrackedChanges(firstMiss.get())) {
+  private Optional<Spared> reasonToSpareFiles() throws IOException {
+    if (firstUndecodedAt.isPresent() && data.hasUntrackedChanges(firstUndecodedAt.get())) {
       return Optional.of(Spared.UNREADABLE_CALLS);
     }
     if (data.hasFileOfUnknownOrigin()) {

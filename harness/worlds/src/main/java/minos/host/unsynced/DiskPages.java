@@ -12,65 +12,65 @@ import java.util.function.BooleanSupplier;
 import minos.cluster.StoredFiles;
 
 /**
- * What the disk holds of a file, for the pages of which that is known. A page that is copied at any
- * time after its latest sync is a state that the disk may have, since the kernel may have written
- * it back just then.
+ * The on-disk content of a file's pages, where it is known. A copy of a page from any time after
+ * its latest sync is a possible on-disk state, since the kernel may have written the page back just
+ * then.
  */
 final class DiskPages {
-  static final int PAGE = 4096;
+  static final int PAGE_BYTES = 4096;
 
   /** A server that never syncs must not fill the heap. */
   private static final int PAGES_MAX = 1 << 15;
 
-  private static final byte[] ZEROS = new byte[PAGE];
+  private static final byte[] ZEROS = new byte[PAGE_BYTES];
   private static final int READ_ONLY_CLOEXEC = 0x80000;
   private static final int SEEK_DATA = 3;
   private static final int SEEK_HOLE = 4;
 
   private final BitSet known = new BitSet();
 
-  /** Without pages of zeros, of which preallocated logs have many. */
+  /** The content by page number. Omits all-zero pages, which are common in preallocated logs. */
   private final NavigableMap<Integer, byte[]> content = new TreeMap<>();
 
   /** The number of pages that hold so many bytes. */
-  static int pages(long bytes) {
-    return (int) Math.min(Integer.MAX_VALUE, Math.ceilDiv(bytes, PAGE));
+  static int pageCount(long bytes) {
+    return (int) Math.min(Integer.MAX_VALUE, Math.ceilDiv(bytes, PAGE_BYTES));
   }
 
   /** Forgets the pages that overlap a range of bytes, so that they lose nothing. */
   void forget(long from, long to) {
-    int first = pages(from + 1) - 1;
-    known.clear(first, pages(to));
-    content.subMap(first, pages(to)).clear();
+    int first = pageCount(from + 1) - 1;
+    known.clear(first, pageCount(to));
+    content.subMap(first, pageCount(to)).clear();
   }
 
-  /** Notes that the disk has nothing of the whole pages within a range of bytes. */
+  /** Records that the whole pages within a byte range are a hole on disk. */
   void addHole(long from, long to) {
-    int end = pages(to + 1) - 1;
-    if (pages(from) < end) {
-      known.set(pages(from), end);
+    int end = pageCount(to + 1) - 1;
+    if (pageCount(from) < end) {
+      known.set(pageCount(from), end);
     }
   }
 
   /**
-   * Copies the unknown pages of the first bytes of a file.
+   * Copies the unknown pages within the first {@code bytes} bytes of a file.
    *
-   * @param budget the most bytes to keep
-   * @return what is left of the budget; negative if it did not suffice
+   * @param budget the maximum number of bytes to keep
+   * @return the remaining budget; negative if it did not suffice
    */
   long copy(Path file, long bytes, long budget) throws IOException {
-    if (known.nextClearBit(0) >= pages(bytes)) {
+    if (known.nextClearBit(0) >= pageCount(bytes)) {
       return budget;
     }
     long left = budget;
     try (RandomAccessFile source = new RandomAccessFile(file.toFile(), "r")) {
-      BitSet wanted = withData(file, bytes);
+      BitSet wanted = pagesWithData(file, bytes);
       wanted.andNot(known);
-      byte[] read = new byte[PAGE];
+      byte[] read = new byte[PAGE_BYTES];
       for (int page : wanted.stream().toArray()) {
         read(source, page, read);
         if (!Arrays.equals(read, ZEROS)) {
-          left -= PAGE;
+          left -= PAGE_BYTES;
           if (left < 0) {
             known.set(0, page);
             return left;
@@ -78,9 +78,9 @@ final class DiskPages {
           content.put(page, read.clone());
         }
       }
-      known.set(0, pages(bytes));
+      known.set(0, pageCount(bytes));
     } catch (FileNotFoundException e) {
-      // A call that was under way has renamed or removed it.
+      // A call in progress has renamed or removed the file.
     }
     return left;
   }
@@ -88,9 +88,11 @@ final class DiskPages {
   /** Copies the unknown pages that overlap a range of bytes. */
   void copyRange(Path file, long from, long to) throws IOException {
     try (RandomAccessFile source = new RandomAccessFile(file.toFile(), "r")) {
-      for (int page = pages(from + 1) - 1; page < pages(to) && content.size() < PAGES_MAX; page++) {
+      for (int page = pageCount(from + 1) - 1;
+          page < pageCount(to) && content.size() < PAGES_MAX;
+          page++) {
         if (!known.get(page)) {
-          byte[] copy = new byte[PAGE];
+          byte[] copy = new byte[PAGE_BYTES];
           read(source, page, copy);
           content.put(page, copy);
           known.set(page);
@@ -100,20 +102,21 @@ final class DiskPages {
   }
 
   /**
-   * Puts back known pages within the first bytes of a file, and returns how many bytes they have.
+   * Restores known pages within the first {@code bytes} bytes of a file, and returns the number of
+   * restored bytes.
    */
-  long restore(Path file, RandomAccessFile target, long bytes, BooleanSupplier loses)
+  long restore(Path file, RandomAccessFile target, long bytes, BooleanSupplier losesPage)
       throws IOException {
-    BitSet candidates = withData(file, bytes);
+    BitSet candidates = pagesWithData(file, bytes);
     candidates.and(known);
-    byte[] now = new byte[PAGE];
+    byte[] currentPage = new byte[PAGE_BYTES];
     long restored = 0;
     for (int page : candidates.stream().toArray()) {
-      int length = (int) Math.min(PAGE, bytes - (long) page * PAGE);
+      int length = (int) Math.min(PAGE_BYTES, bytes - (long) page * PAGE_BYTES);
       byte[] old = content.getOrDefault(page, ZEROS);
-      read(target, page, now);
-      if (!Arrays.equals(now, 0, length, old, 0, length) && loses.getAsBoolean()) {
-        target.seek((long) page * PAGE);
+      read(target, page, currentPage);
+      if (!Arrays.equals(currentPage, 0, length, old, 0, length) && losesPage.getAsBoolean()) {
+        target.seek((long) page * PAGE_BYTES);
         target.write(old, 0, length);
         restored += length;
       }
@@ -121,47 +124,55 @@ final class DiskPages {
     return restored;
   }
 
-  /** A range of a file as the disk holds it, or else as it is now. */
+  /**
+   * Reads a range of a file, using the on-disk content of known pages and the current content of
+   * the rest.
+   */
   byte[] onDisk(Path file, long from, long to) throws IOException {
     byte[] bytes = new byte[(int) (to - from)];
     try (RandomAccessFile source = new RandomAccessFile(file.toFile(), "r")) {
       source.seek(from);
       source.readFully(bytes);
     }
-    for (int page = pages(from); page < pages(to); page++) {
-      int at = (int) ((long) page * PAGE - from);
+    for (int page = pageCount(from); page < pageCount(to); page++) {
+      int at = (int) ((long) page * PAGE_BYTES - from);
       if (known.get(page)) {
         System.arraycopy(
-            content.getOrDefault(page, ZEROS), 0, bytes, at, Math.min(PAGE, bytes.length - at));
+            content.getOrDefault(page, ZEROS),
+            0,
+            bytes,
+            at,
+            Math.min(PAGE_BYTES, bytes.length - at));
       }
     }
     return bytes;
   }
 
-  /** Counts the bytes of a range up to the last one that is not zero in each page. */
+  /** Counts the bytes of a range, without the trailing zeros of each page. */
   static long writtenBytes(Path file, RandomAccessFile source, long from, long to)
       throws IOException {
-    BitSet candidates = withData(file, to);
-    candidates.clear(0, pages(from + 1) - 1);
-    byte[] now = new byte[PAGE];
+    BitSet candidates = pagesWithData(file, to);
+    candidates.clear(0, pageCount(from + 1) - 1);
+    byte[] currentPage = new byte[PAGE_BYTES];
     long written = 0;
     for (int page : candidates.stream().toArray()) {
-      read(source, page, now);
-      long start = (long) page * PAGE;
+      read(source, page, currentPage);
+      long start = (long) page * PAGE_BYTES;
       written +=
-          Math.max(0, Math.min(to, start + StoredFiles.written(now)) - Math.max(from, start));
+          Math.max(
+              0, Math.min(to, start + StoredFiles.written(currentPage)) - Math.max(from, start));
     }
     return written;
   }
 
   private static void read(RandomAccessFile file, int page, byte[] into) throws IOException {
-    file.seek((long) page * PAGE);
-    Arrays.fill(into, Math.max(0, file.read(into)), PAGE, (byte) 0);
+    file.seek((long) page * PAGE_BYTES);
+    Arrays.fill(into, Math.max(0, file.read(into)), PAGE_BYTES, (byte) 0);
   }
 
-  /** The pages that are no holes: a mapped file may have gigabytes of these. */
-  private static BitSet withData(Path file, long bytes) throws FileNotFoundException {
-    int descriptor = NativeFiles.open(NativeFiles.name(file), READ_ONLY_CLOEXEC);
+  /** The pages that are not holes; a mapped file may have gigabytes of holes. */
+  private static BitSet pagesWithData(Path file, long bytes) throws FileNotFoundException {
+    int descriptor = NativeFiles.open(NativeFiles.toCString(file), READ_ONLY_CLOEXEC);
     if (descriptor < 0) {
       throw new FileNotFoundException("cannot read " + file);
     }
@@ -169,7 +180,7 @@ final class DiskPages {
     long data = NativeFiles.lseek(descriptor, 0, SEEK_DATA);
     while (data >= 0 && data < bytes) {
       long hole = Math.max(data + 1, NativeFiles.lseek(descriptor, data, SEEK_HOLE));
-      pages.set(pages(data + 1) - 1, pages(Math.min(hole, bytes)));
+      pages.set(pageCount(data + 1) - 1, pageCount(Math.min(hole, bytes)));
       data = NativeFiles.lseek(descriptor, hole, SEEK_DATA);
     }
     int ignored = NativeFiles.close(descriptor);

@@ -13,9 +13,9 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * What {@code statx} says of a file, without the times of its changes, for which Java always asks.
- * Since Linux 6.13 a file whose times were read gets new ones with its next write, which the server
- * must then sync, too.
+ * The result of {@code statx}, without the change timestamps, which Java's API always requests.
+ * Since Linux 6.13, reading a file's timestamps makes its next write update them, and the server
+ * must then sync them, too.
  */
 record FileStatus(Inode inode, long size, long blocks, boolean isRegular) {
   private static final int STATX = System.getProperty("os.arch").equals("aarch64") ? 291 : 332;
@@ -24,7 +24,8 @@ record FileStatus(Inode inode, long size, long blocks, boolean isRegular) {
   /**
    * Identifies a file.
    *
-   * @param birthNanos tells it from a removed file that had the same number
+   * @param birthNanos the creation time, which distinguishes it from a removed file with the same
+   *     inode number
    */
   record Inode(long device, long number, long birthNanos) {}
 
@@ -32,7 +33,7 @@ record FileStatus(Inode inode, long size, long blocks, boolean isRegular) {
   static Optional<FileStatus> of(Path file) {
     byte[] result = new byte[256];
     if (NativeFiles.syscall(
-            STATX, 0, NativeFiles.name(file), 0, TYPE_INODE_SIZE_BLOCKS_AND_BIRTH, result)
+            STATX, 0, NativeFiles.toCString(file), 0, TYPE_INODE_SIZE_BLOCKS_AND_BIRTH, result)
         != 0) {
       return Optional.empty();
     }
@@ -48,7 +49,7 @@ record FileStatus(Inode inode, long size, long blocks, boolean isRegular) {
   }
 
   /** The regular files below a folder, by name. */
-  static SortedMap<Path, FileStatus> below(Path folder) throws IOException {
+  static SortedMap<Path, FileStatus> filesUnder(Path folder) throws IOException {
     SortedMap<Path, FileStatus> files = new TreeMap<>();
     Files.walkFileTree(
         folder,

@@ -8,14 +8,14 @@ import java.util.List;
 import minos.time.WallClock;
 
 /**
- * Metadata as in ext4 and XFS, which keep all changes in one journal, in order. A power loss takes
- * only the end of the journal, so a change that is durable makes all earlier ones durable, in any
+ * Metadata as in ext4 and XFS, which keep all changes in one journal, in order. A power loss drops
+ * only the tail of the journal, so a durable change makes all earlier changes durable, in any
  * folder.
  */
 final class JournaledMetadata implements UnsyncedMetadata {
   private final List<MetadataChange> uncommitted = new ArrayList<>();
 
-  /** When each of them was made. */
+  /** The time of each uncommitted change. */
   private final List<Instant> times = new ArrayList<>();
 
   @Override
@@ -31,7 +31,7 @@ final class JournaledMetadata implements UnsyncedMetadata {
   }
 
   /**
-   * XFS commits nothing for a folder without changes, so the sync of the wrong one does not help.
+   * XFS commits nothing for a folder without changes, so syncing the wrong folder does not help.
    */
   @Override
   public void syncFolder(Path folder) throws IOException {
@@ -41,7 +41,8 @@ final class JournaledMetadata implements UnsyncedMetadata {
   }
 
   /**
-   * Before a rename of one of its parents, the folder had another path. A new size counts in doubt.
+   * Whether a change may affect a folder. This includes the rename of a parent, before which the
+   * folder had another path, and, to be safe, any size change.
    */
   private static boolean concerns(MetadataChange change, Path folder) {
     return change.folders().contains(folder)
@@ -70,7 +71,7 @@ final class JournaledMetadata implements UnsyncedMetadata {
   public List<MetadataChange> undo(LossChoices choices) throws IOException {
     List<MetadataChange> undone = new ArrayList<>();
     for (MetadataChange change :
-        uncommitted.reversed().subList(0, choices.lostChanges(uncommitted.size()))) {
+        uncommitted.reversed().subList(0, choices.chooseLostChanges(uncommitted.size()))) {
       if (!change.undo()) {
         break;
       }

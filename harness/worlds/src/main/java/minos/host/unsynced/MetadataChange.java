@@ -26,10 +26,11 @@ interface MetadataChange {
   }
 
   /**
-   * Restores the state before it; returns false if something that Minos has not seen prevents that.
+   * Restores the state before this change; returns false if an unobserved change makes that
+   * impossible.
    */
   boolean undo() throws IOException;
 
-  /** Frees what it has kept for {@link #undo}. */
+  /** Frees the resources kept for {@link #undo}. */
   default void discard() throws IOException {}
 }

@@ -15,20 +15,20 @@ import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
-/** Remembers what names were before a call changes them: a file by a hard link to it. */
+/** Records what paths referred to before a call changes them. A hard link preserves each file. */
 final class NameChanges {
-  private final Path kept;
+  private final Path backupFolder;
   private final Consumer<Path> onLastLink;
-  private long links;
+  private long linkCount;
 
   /**
-   * Creates one for a data folder.
+   * Creates the recorder for a data folder.
    *
-   * @param kept a folder for the links, in the same file system
-   * @param onLastLink gets a link just before its file ends
+   * @param backupFolder a folder for the hard links, in the same file system
+   * @param onLastLink called with the last link to a file, just before it is deleted
    */
-  NameChanges(Path kept, Consumer<Path> onLastLink) {
-    this.kept = kept;
+  NameChanges(Path backupFolder, Consumer<Path> onLastLink) {
+    this.backupFolder = backupFolder;
     this.onLastLink = onLastLink;
   }
 
@@ -41,21 +41,22 @@ final class NameChanges {
   }
 
   /** The creation, removal or rename of anything but folders. */
-  MetadataChange ofFiles(Collection<Path> names) throws IOException {
+  MetadataChange captureFileChange(Collection<Path> names) throws IOException {
     Map<Path, Optional<Path>> before = new HashMap<>();
     for (Path name : Set.copyOf(names)) {
       try {
         before.put(
-            name, Optional.of(Files.createLink(kept.resolve(String.valueOf(links++)), name)));
+            name,
+            Optional.of(Files.createLink(backupFolder.resolve(String.valueOf(linkCount++)), name)));
       } catch (NoSuchFileException e) {
         before.put(name, Optional.empty());
       }
     }
-    return new OfFiles(before, onLastLink);
+    return new FileNameChange(before, onLastLink);
   }
 
-  /** Has for each name the link to its former file; empty if it had none. */
-  private record OfFiles(Map<Path, Optional<Path>> before, Consumer<Path> onLastLink)
+  /** Maps each name to a hard link to its former file; empty if the name did not exist. */
+  private record FileNameChange(Map<Path, Optional<Path>> before, Consumer<Path> onLastLink)
       implements MetadataChange {
     @Override
     public Type type() {
@@ -93,7 +94,8 @@ final class NameChanges {
     }
   }
 
-  private record OfFolders(Set<Path> names, BooleanSupplier undoing) implements MetadataChange {
+  private record FolderNameChange(Set<Path> names, BooleanSupplier undoAction)
+      implements MetadataChange {
     @Override
     public Type type() {
       return Type.FOLDER_NAME;
@@ -101,17 +103,17 @@ final class NameChanges {
 
     @Override
     public boolean undo() {
-      return undoing.getAsBoolean();
+      return undoAction.getAsBoolean();
     }
   }
 
   static MetadataChange folderCreation(Path name) {
-    return new OfFolders(Set.of(name), () -> !isFolder(name) || name.toFile().delete());
+    return new FolderNameChange(Set.of(name), () -> !isFolder(name) || name.toFile().delete());
   }
 
   static MetadataChange folderRemoval(Path name) throws IOException {
     Set<PosixFilePermission> mode = Files.getPosixFilePermissions(name);
-    return new OfFolders(Set.of(name), () -> isFolder(name) || recreate(name, mode));
+    return new FolderNameChange(Set.of(name), () -> isFolder(name) || recreate(name, mode));
   }
 
   private static boolean recreate(Path folder, Set<PosixFilePermission> mode) {
@@ -125,7 +127,7 @@ final class NameChanges {
 
   /** The rename of a folder to a name that is free. */
   static MetadataChange folderRename(Path from, Path to) {
-    return new OfFolders(
+    return new FolderNameChange(
         Set.of(from, to),
         () -> !exists(to) || (!exists(from) && to.toFile().renameTo(from.toFile())));
   }

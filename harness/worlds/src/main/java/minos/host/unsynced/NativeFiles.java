@@ -12,11 +12,12 @@ final class NativeFiles {
 
   private NativeFiles() {}
 
-  static byte[] name(Path file) {
+  static byte[] toCString(Path file) {
     return (file + "\0").getBytes(StandardCharsets.UTF_8);
   }
 
-  static native long syscall(long number, long base, byte[] name, long how, long what, byte[] out);
+  static native long syscall(
+      long number, long base, byte[] name, long flags, long mask, byte[] out);
 
   static native int open(byte[] name, int flags);
 

@@ -13,8 +13,9 @@ import java.util.Set;
 import java.util.function.Predicate;
 
 /**
- * Metadata as POSIX has it: the name of a file is durable only after a sync of its folder. Changes
- * of sizes, of folders and between folders count as durable at once, which POSIX allows.
+ * Metadata with only the guarantees of POSIX: the name of a file is durable only after a sync of
+ * its folder. Size changes, changes of folders and moves between folders count as durable at once,
+ * which POSIX allows.
  */
 final class PosixMetadata implements UnsyncedMetadata {
   private final Deque<MetadataChange> changes = new ArrayDeque<>();
@@ -35,7 +36,7 @@ final class PosixMetadata implements UnsyncedMetadata {
     commitJournal();
     change.discard();
     if (change.type() != MetadataChange.Type.SIZE) {
-      keepIf(earlier ->
+      makeDurableIf(earlier ->
           earlier.names().stream()
               .anyMatch(name -> change.names().stream().anyMatch(name::startsWith)));
     }
@@ -48,25 +49,28 @@ final class PosixMetadata implements UnsyncedMetadata {
 
   @Override
   public void syncFolder(Path folder) throws IOException {
-    keepIf(change -> change.folders().contains(folder));
+    makeDurableIf(change -> change.folders().contains(folder));
   }
 
   @Override
   public void syncAll() throws IOException {
-    keepIf(any -> true);
+    makeDurableIf(any -> true);
   }
 
   /**
-   * Makes changes durable, and with them all before them in their folders, on which they may build.
+   * Makes the matching changes durable, and also all earlier changes in the same folders, on which
+   * they may depend.
    */
-  private void keepIf(Predicate<MetadataChange> isDurable) throws IOException {
+  private void makeDurableIf(Predicate<MetadataChange> isDurable) throws IOException {
     Set<Path> folders = new HashSet<>();
-    int later = 0;
-    for (Iterator<MetadataChange> each = changes.descendingIterator(); each.hasNext(); later++) {
+    int laterChanges = 0;
+    for (Iterator<MetadataChange> each = changes.descendingIterator();
+        each.hasNext();
+        laterChanges++) {
       MetadataChange change = each.next();
       if (folders.containsAll(change.folders()) || isDurable.test(change)) {
         folders.addAll(change.folders());
-        uncommitted = Math.min(uncommitted, later);
+        uncommitted = Math.min(uncommitted, laterChanges);
         each.remove();
         change.discard();
       }
@@ -74,28 +78,29 @@ final class PosixMetadata implements UnsyncedMetadata {
   }
 
   /**
-   * Undoes changes, the latest first. One that a later change builds on stays if that one does. A
-   * rename keeps its place among the changes of its folder: Redis relies on that when it renames a
-   * manifest that lists a new file, and etcd when it writes a snapshot after a defragmentation.
+   * Undoes changes, the latest first. A change survives if a surviving later change depends on it.
+   * A rename is not reordered with other changes in its folder: Redis relies on that when it
+   * renames a manifest that lists a new file, and etcd when it writes a snapshot after a
+   * defragmentation.
    */
   @Override
   public List<MetadataChange> undo(LossChoices choices) throws IOException {
-    Set<Path> fixed = new HashSet<>();
+    Set<Path> pinnedPaths = new HashSet<>();
     Set<Path> withLaterChange = new HashSet<>();
     List<MetadataChange> undone = new ArrayList<>();
     for (MetadataChange change : changes.reversed()) {
       boolean isRename = change.names().size() > 1;
-      boolean isFree =
-          !fixed.containsAll(change.folders())
+      boolean canUndo =
+          !pinnedPaths.containsAll(change.folders())
               && !(isRename && withLaterChange.containsAll(change.folders()))
-              && Collections.disjoint(fixed, change.names());
-      if (isFree && choices.loses() && change.undo()) {
+              && Collections.disjoint(pinnedPaths, change.names());
+      if (canUndo && choices.nextIsLost() && change.undo()) {
         undone.add(change);
         if (undone.size() > uncommitted || !withLaterChange.isEmpty()) {
           choices.markAsOnlyPosix();
         }
       } else {
-        fixed.addAll(isRename ? change.folders() : change.names());
+        pinnedPaths.addAll(isRename ? change.folders() : change.names());
         withLaterChange.addAll(change.folders());
       }
     }

@@ -21,7 +21,7 @@ final class TrackedFiles {
   private final Map<FileStatus.Inode, UnsyncedFile> byInode = new HashMap<>();
 
   /** Files that are being created, whose inode is not known yet. */
-  private final Set<Path> unborn = new HashSet<>();
+  private final Set<Path> pendingCreations = new HashSet<>();
 
   /** The latest syncs of files that are not tracked, but may be moved into the data folder. */
   private final SequencedMap<FileStatus.Inode, FileStatus> syncedElsewhere = new LinkedHashMap<>();
@@ -29,21 +29,22 @@ final class TrackedFiles {
   /** Files that were moved into the data folder, and of which no sync was seen. */
   private final Set<FileStatus.Inode> ofUnknownOrigin = new HashSet<>();
 
-  void creating(Path name) {
-    noteBirths();
-    unborn.add(name);
+  void beforeCreate(Path name) {
+    resolvePendingCreations();
+    pendingCreations.add(name);
   }
 
   /**
-   * Called before a name gets another file or none. If it has none now, its creation has failed.
+   * Called before a name is reassigned or removed. If no file has the name now, its pending
+   * creation has failed.
    */
-  void replacing(Path name) {
-    noteBirths();
-    unborn.removeIf(file -> file.startsWith(name));
+  void beforeReplace(Path name) {
+    resolvePendingCreations();
+    pendingCreations.removeIf(file -> file.startsWith(name));
   }
 
-  private void noteBirths() {
-    unborn.removeIf(name -> {
+  private void resolvePendingCreations() {
+    pendingCreations.removeIf(name -> {
       Optional<FileStatus> status = FileStatus.ofRegular(name);
       status.ifPresent(it -> byInode.put(it.inode(), UnsyncedFile.created()));
       return status.isPresent();
@@ -51,13 +52,13 @@ final class TrackedFiles {
   }
 
   Optional<UnsyncedFile> find(FileStatus status) {
-    noteBirths();
+    resolvePendingCreations();
     return Optional.ofNullable(byInode.get(status.inode()));
   }
 
   /** A file that was not tracked yet counts as durable as it is. */
   UnsyncedFile track(FileStatus status) {
-    noteBirths();
+    resolvePendingCreations();
     return byInode.computeIfAbsent(status.inode(), any -> UnsyncedFile.durable(status));
   }
 
@@ -71,7 +72,7 @@ final class TrackedFiles {
     }
   }
 
-  void movingIn(FileStatus status) {
+  void beforeMoveIn(FileStatus status) {
     FileStatus synced = syncedElsewhere.remove(status.inode());
     if (synced != null) {
       byInode.put(status.inode(), UnsyncedFile.durable(synced));
@@ -84,7 +85,7 @@ final class TrackedFiles {
     return ofUnknownOrigin.contains(status.inode());
   }
 
-  /** Stops tracking a file that ends or leaves the data folder. */
+  /** Stops tracking a file that is deleted or leaves the data folder. */
   void remove(Path name) {
     FileStatus.of(name)
         .map(FileStatus::inode)
@@ -108,6 +109,6 @@ final class TrackedFiles {
   /** Forgets the unfinished calls of a server that has ended, and has left these files. */
   void afterExit(Collection<FileStatus> files) {
     files.forEach(status -> find(status).ifPresent(file -> file.afterExit(status)));
-    unborn.clear();
+    pendingCreations.clear();
   }
 }

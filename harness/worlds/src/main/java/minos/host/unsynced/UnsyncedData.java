@@ -21,12 +21,12 @@ import java.util.stream.Stream;
 import minos.cluster.PowerLossRule;
 
 /**
- * Knows from a server's calls what its data folder could lose with the power, and takes that away.
- * It must get every sync and every change of a name or a size, just before the call takes place. It
- * need not get every write. In doubt, data counts as durable.
+ * Tracks from a server's system calls which data in its folder is unsynced, and discards that data
+ * in a power loss. Callers must report every sync and every change of a name or a size, just before
+ * the call takes place. They need not report every write. In doubt, data counts as durable.
  *
- * <p>A <i>handle</i> is a path that leads to a file even if that was renamed or removed, such as
- * {@code /proc/7/fd/3}.
+ * <p>A <i>handle</i> is a path that leads to a file even if the file was renamed or removed, such
+ * as {@code /proc/7/fd/3}.
  */
 public final class UnsyncedData {
   private static final int COPIED_BYTES_MAX = 128 << 20;
@@ -42,11 +42,11 @@ public final class UnsyncedData {
   private final Map<Integer, UnsyncedFile> writingSynchronously = new HashMap<>();
 
   /**
-   * What a power loss has taken.
+   * The data lost in a power loss.
    *
-   * @param bytes at the ends of files, and in overwritten pages
-   * @param files that have lost these bytes, or have their former size again
-   * @param names that have changed back
+   * @param bytes the bytes lost at the ends of files and in overwritten pages
+   * @param files the files that lost these bytes, or have their former size again
+   * @param names the names whose changes were undone
    * @param isOnlyPosix whether neither ext4 nor XFS leaves such a state
    */
   public record Loss(long bytes, List<String> files, List<String> names, boolean isOnlyPosix) {}
@@ -60,20 +60,23 @@ public final class UnsyncedData {
   public record Write(int thread, OptionalLong position, long bytes, boolean sharesPosition) {}
 
   /**
-   * Begins with a folder that is durable.
+   * Starts tracking a folder whose content is durable.
    *
-   * @param kept a folder beside it, for what was removed
-   * @param isLog files that are no data, and lose nothing
+   * @param backupFolder a separate folder that preserves removed files
+   * @param isLog matches files that are not data, and lose nothing
    */
-  public UnsyncedData(Path folder, Path kept, PowerLossRule rule, Predicate<Path> isLog) {
+  public UnsyncedData(Path folder, Path backupFolder, PowerLossRule rule, Predicate<Path> isLog) {
     this.folder = folder;
     this.rule = rule;
     this.isLog = isLog;
     this.metadata = UnsyncedMetadata.of(rule);
-    this.names = new NameChanges(kept, files::remove);
+    this.names = new NameChanges(backupFolder, files::remove);
   }
 
-  /** Called at each call of a thread, which shows that its previous one has returned. */
+  /**
+   * Called at each call of a thread, since a new call shows that the thread's previous call has
+   * returned.
+   */
   public void endCallOf(int thread) {
     UnsyncedFile file = writingSynchronously.remove(thread);
     if (file != null) {
@@ -82,8 +85,8 @@ public final class UnsyncedData {
   }
 
   public void create(Path name) throws IOException {
-    files.creating(name);
-    metadata.add(names.ofFiles(List.of(name)));
+    files.beforeCreate(name);
+    metadata.add(names.captureFileChange(List.of(name)));
   }
 
   public void createFolder(Path name) throws IOException {
@@ -92,33 +95,34 @@ public final class UnsyncedData {
     }
   }
 
-  /** Gives a file a further name; for a symbolic link, both names are that of the link. */
+  /** Records a new link to a file; for a symbolic link, both arguments are the path of the link. */
   public void link(Path from, Path to) throws IOException {
     if (isInside(to) && !NameChanges.exists(to)) {
-      files.replacing(to);
-      followFile(from, to);
-      metadata.add(names.ofFiles(List.of(to)));
+      files.beforeReplace(to);
+      trackMove(from, to);
+      metadata.add(names.captureFileChange(List.of(to)));
     }
   }
 
   public void remove(Path name) throws IOException {
-    files.replacing(name);
+    files.beforeReplace(name);
     if (NameChanges.isFolder(name) && isInside(name)) {
       metadata.add(NameChanges.folderRemoval(name));
     } else if (NameChanges.exists(name) && isInside(name)) {
-      metadata.add(names.ofFiles(List.of(name)));
+      metadata.add(names.captureFileChange(List.of(name)));
     }
   }
 
-  /** Returns whether a power loss can undo the rename. */
+  /** Records a rename, and returns whether a power loss can undo it. */
   public boolean rename(Path from, Path to) throws IOException {
     if (!NameChanges.exists(from) || from.equals(to)) {
       return true;
     }
-    files.replacing(to);
-    followFile(from, to);
+    files.beforeReplace(to);
+    trackMove(from, to);
     if (!NameChanges.isFolder(from) && !NameChanges.isFolder(to)) {
-      MetadataChange change = names.ofFiles(Stream.of(from, to).filter(this::isInside).toList());
+      MetadataChange change =
+          names.captureFileChange(Stream.of(from, to).filter(this::isInside).toList());
       metadata.add(change);
       return rule == PowerLossRule.LINUX || change.folders().size() == 1;
     }
@@ -130,14 +134,14 @@ public final class UnsyncedData {
     return false;
   }
 
-  private void followFile(Path from, Path to) throws IOException {
-    FileStatus.of(from).flatMap(files::find).ifPresent(UnsyncedFile::rename);
+  private void trackMove(Path from, Path to) throws IOException {
+    FileStatus.of(from).flatMap(files::find).ifPresent(UnsyncedFile::markRenamed);
     // Outside the data folder, only syncs are seen.
 
     if (!isInside(from)) {
-      FileStatus.below(from).values().forEach(files::movingIn);
+      FileStatus.filesUnder(from).values().forEach(files::beforeMoveIn);
     } else if (!isInside(to)) {
-      FileStatus.below(from).keySet().forEach(files::remove);
+      FileStatus.filesUnder(from).keySet().forEach(files::remove);
     }
   }
 
@@ -150,18 +154,18 @@ public final class UnsyncedData {
   }
 
   public void write(Path handle, Write write) throws IOException {
-    change(
+    updateFile(
         handle,
         (file, status) ->
             file.beforeWrite(handle, write.position().orElse(status.size()), write.bytes()));
   }
 
   public void mapShared(Path handle) throws IOException {
-    change(handle, (file, status) -> file.beforeMapping(handle));
+    updateFile(handle, (file, status) -> file.beforeMapping(handle));
   }
 
   public void truncate(Path name, Path handle, long size) throws IOException {
-    change(
+    updateFile(
         handle,
         (file, status) -> {
           if (size >= 0 && (size != status.size() || size > file.sizeOnDisk())) {
@@ -177,10 +181,10 @@ public final class UnsyncedData {
 
   /** Reserves blocks, and makes the file at least this large. */
   public void allocate(Path name, Path handle, long size) throws IOException {
-    change(
+    updateFile(
         handle,
         (file, status) -> {
-          file.preallocate();
+          file.markPreallocated();
           if (size > status.size()) {
             truncate(name, handle, size);
           }
@@ -189,7 +193,7 @@ public final class UnsyncedData {
 
   /** Records a write that returns only when it is durable, as with {@code O_DSYNC}. */
   public void writeSynchronously(Path handle, Write write) throws IOException {
-    change(
+    updateFile(
         handle,
         (file, status) -> {
           writingSynchronously.put(write.thread(), file);
@@ -200,7 +204,7 @@ public final class UnsyncedData {
 
   /** Syncs a part of a mapped file. */
   public void syncRange(Path handle, long from, long to) throws IOException {
-    change(
+    updateFile(
         handle,
         (file, status) -> {
           if (from < Math.min(to, status.size())) {
@@ -223,7 +227,7 @@ public final class UnsyncedData {
     void apply(UnsyncedFile file, FileStatus status) throws IOException;
   }
 
-  private void change(Path handle, FileChange change) throws IOException {
+  private void updateFile(Path handle, FileChange change) throws IOException {
     Optional<FileStatus> status = FileStatus.ofRegular(handle);
     if (status.isPresent()) {
       change.apply(files.track(status.get()), status.get());
@@ -257,8 +261,8 @@ public final class UnsyncedData {
   }
 
   /**
-   * Makes durable what has not changed since a time, as Linux does by itself. POSIX does not
-   * promise that.
+   * Marks data as durable if it has not changed since the given time, like the background
+   * write-back of Linux. POSIX does not promise that.
    */
   public void writeBack(Instant until) throws IOException {
     if (rule == PowerLossRule.POSIX) {
@@ -288,22 +292,23 @@ public final class UnsyncedData {
   }
 
   /**
-   * Copies the files that are in use, so that a power loss can take what is overwritten from now
-   * on. The time of a mapped file says nothing: it moves only when a clean page gets dirty.
+   * Copies the files that are in use, so that a power loss can undo later overwrites. The
+   * modification time of a mapped file is ignored: it changes only when a clean page gets dirty.
    *
-   * @return whether it has all of them; else the smallest, and the beginning of the next
+   * @return whether all files were copied; otherwise only the smallest files and the start of the
+   *     next were
    */
   public boolean copyFilesInUse(Instant changedSince) throws IOException {
     List<Map.Entry<Path, FileStatus>> smallestFirst = new ArrayList<>(dataFiles().entrySet());
     smallestFirst.sort(Comparator.comparingLong(each -> each.getValue().size()));
-    long left = COPIED_BYTES_MAX;
+    long remainingBudget = COPIED_BYTES_MAX;
     for (Map.Entry<Path, FileStatus> each : smallestFirst) {
       Optional<UnsyncedFile> file = files.find(each.getValue());
       if (file.isPresent() && (file.get().isMapped() || hasChanged(each.getKey(), changedSince))) {
-        left = file.get().copy(each.getKey(), left);
+        remainingBudget = file.get().copy(each.getKey(), remainingBudget);
       }
     }
-    return left >= 0;
+    return remainingBudget >= 0;
   }
 
   private static boolean hasChanged(Path file, Instant since) {
@@ -333,11 +338,11 @@ public final class UnsyncedData {
   }
 
   /**
-   * Takes away what was not synced; the server must be down.
+   * Discards unsynced data; the server must be down.
    *
    * @param random decides which part is lost; empty for all
    */
-  public Loss lose(Optional<SplittableRandom> random) throws IOException {
+  public Loss dropUnsynced(Optional<SplittableRandom> random) throws IOException {
     afterExit();
     LossChoices choices = new LossChoices(rule, random);
     Set<Path> damaged = new TreeSet<>();
@@ -348,7 +353,7 @@ public final class UnsyncedData {
     long bytes = 0;
     for (Map.Entry<Path, FileStatus> each : dataFiles().entrySet()) {
       Optional<UnsyncedFile> file = files.find(each.getValue());
-      long lost = file.isPresent() ? lose(each.getKey(), file.get(), choices) : 0;
+      long lost = file.isPresent() ? dropUnsynced(each.getKey(), file.get(), choices) : 0;
       if (lost > 0) {
         damaged.add(each.getKey());
         bytes += lost;
@@ -359,9 +364,10 @@ public final class UnsyncedData {
   }
 
   /** A store may make a finished file read-only, which does not sync it. */
-  private static long lose(Path name, UnsyncedFile file, LossChoices choices) throws IOException {
+  private static long dropUnsynced(Path name, UnsyncedFile file, LossChoices choices)
+      throws IOException {
     boolean wasReadOnly = !Files.isWritable(name) && name.toFile().setWritable(true);
-    long lost = file.lose(name, choices);
+    long lost = file.dropUnsynced(name, choices);
     if (wasReadOnly) {
       name.toFile().setWritable(false);
     }
@@ -373,7 +379,7 @@ public final class UnsyncedData {
   }
 
   private SortedMap<Path, FileStatus> dataFiles() throws IOException {
-    SortedMap<Path, FileStatus> all = FileStatus.below(folder);
+    SortedMap<Path, FileStatus> all = FileStatus.filesUnder(folder);
     all.keySet().removeIf(isLog);
     return all;
   }

@@ -12,20 +12,23 @@ import java.util.SequencedMap;
 import java.util.Set;
 
 /**
- * What is durable of one file. It may lose what lies beyond its synced bytes, and the changes to
- * those of its pages that were {@linkplain DiskPages copied} since their latest sync.
+ * The durable state of one file. The file may lose everything beyond its synced length, and changes
+ * to the pages that were {@linkplain DiskPages copied} since their latest sync.
  */
 final class UnsyncedFile {
 
   /**
-   * So much is copied before the first write, before a mapping, and before a truncation. The server
-   * waits meanwhile.
+   * The most bytes to copy before the first write, a mapping, or a truncation. The server is
+   * blocked meanwhile.
    */
   private static final int COPY_BYTES_MAX = 16 << 20;
 
   private static final int THREADS_MAX = 256;
 
-  /** By thread, its latest synchronous write. Minos sees a call begin, but not end. */
+  /**
+   * The latest synchronous write of each thread. Minos sees when a call starts, but not when it
+   * returns.
+   */
   private final SequencedMap<Integer, Range> synchronousWrites = new LinkedHashMap<>();
 
   private DiskPages pages = new DiskPages();
@@ -33,11 +36,12 @@ final class UnsyncedFile {
   private long syncedBlocks;
 
   /**
-   * As set by a truncation or an allocation; the file has zeros from its synced bytes up to there.
+   * The length set by a truncation or an allocation; the file has zeros from its synced length up
+   * to this length.
    */
-  private long length;
+  private long explicitLength;
 
-  /** Its size before a truncation that nothing has followed yet. */
+  /** The size before a truncation, until the next write or sync. */
   private OptionalLong sizeBeforeTruncation = OptionalLong.empty();
 
   private boolean hasNewMetadata;
@@ -90,21 +94,21 @@ final class UnsyncedFile {
     return left;
   }
 
-  /** A copy may be from before a synchronous write that is under way. */
+  /** A copied page may predate a synchronous write that is in progress. */
   private void forgetSynchronousWrites() {
     synchronousWrites.values().forEach(write -> pages.forget(write.from(), write.to()));
   }
 
   long sizeOnDisk() {
-    return Math.max(syncedBytes, length);
+    return Math.max(syncedBytes, explicitLength);
   }
 
   /** XFS commits a new name with any sync of the file. */
-  void rename() {
+  void markRenamed() {
     hasNewMetadata = true;
   }
 
-  void preallocate() {
+  void markPreallocated() {
     isPreallocated = true;
   }
 
@@ -129,7 +133,7 @@ final class UnsyncedFile {
   void syncRange(FileStatus status, long from, long to) {
     pages.addHole(syncedBytes, from);
     pages.forget(from, to);
-    long endOfPage = (long) DiskPages.pages(to) * DiskPages.PAGE;
+    long endOfPage = (long) DiskPages.pageCount(to) * DiskPages.PAGE_BYTES;
     syncedBytes = Math.max(syncedBytes, Math.max(to, Math.min(endOfPage, status.size())));
     syncedBlocks = status.blocks();
     hasNewMetadata = false;
@@ -158,11 +162,11 @@ final class UnsyncedFile {
     synchronousWrites.remove(thread);
   }
 
-  /** Makes it durable as it is now, which the server has not asked for. */
+  /** Marks the current content as durable, although the server has not synced it. */
   void reset(Path file, FileStatus status) throws IOException {
     pages = new DiskPages();
     sync(status);
-    length = 0;
+    explicitLength = 0;
     isBeforeFirstWrite = true;
     if (isMapped) {
       beforeMapping(file);
@@ -177,14 +181,14 @@ final class UnsyncedFile {
     isMapped = false;
     synchronousWrites.clear();
     syncedBytes = Math.min(syncedBytes, status.size());
-    pages.forget((long) DiskPages.pages(syncedBytes) * DiskPages.PAGE, Long.MAX_VALUE);
+    pages.forget((long) DiskPages.pageCount(syncedBytes) * DiskPages.PAGE_BYTES, Long.MAX_VALUE);
   }
 
   /**
-   * Called before a call sets its size.
+   * Called before a call sets the file's size.
    *
-   * @param handle a name under which it can be read now
-   * @return the change; empty if it cuts off too much to keep
+   * @param handle a path under which the file can be read now
+   * @return the undoable change; empty if the truncated part is too large to keep
    */
   Optional<MetadataChange> resize(Path name, Path handle, FileStatus status, long size)
       throws IOException {
@@ -199,9 +203,9 @@ final class UnsyncedFile {
                     status.inode(),
                     pages.onDisk(handle, newSynced, oldSynced),
                     oldSynced,
-                    length));
+                    explicitLength));
     syncedBytes = newSynced;
-    length = size;
+    explicitLength = size;
     hasNewMetadata = true;
     if (size < status.size()) {
       sizeBeforeTruncation = OptionalLong.of(status.size());
@@ -216,14 +220,15 @@ final class UnsyncedFile {
   private final class Resize implements MetadataChange {
     private final Path name;
     private final FileStatus.Inode inode;
-    private final byte[] cutOff;
+    private final byte[] truncatedBytes;
     private final long oldSynced;
     private final long oldLength;
 
-    Resize(Path name, FileStatus.Inode inode, byte[] cutOff, long oldSynced, long oldLength) {
+    Resize(
+        Path name, FileStatus.Inode inode, byte[] truncatedBytes, long oldSynced, long oldLength) {
       this.name = name;
       this.inode = inode;
-      this.cutOff = cutOff;
+      this.truncatedBytes = truncatedBytes;
       this.oldSynced = oldSynced;
       this.oldLength = oldLength;
     }
@@ -245,24 +250,24 @@ final class UnsyncedFile {
         return false;
       }
       try (RandomAccessFile content = new RandomAccessFile(name.toFile(), "rw")) {
-        content.seek(oldSynced - cutOff.length);
-        content.write(cutOff);
+        content.seek(oldSynced - truncatedBytes.length);
+        content.write(truncatedBytes);
         content.setLength(Math.max(content.length(), oldLength));
       }
       syncedBytes = oldSynced;
-      length = oldLength;
+      explicitLength = oldLength;
       return true;
     }
   }
 
-  /** Takes away what is not durable, and returns the number of those bytes. */
-  long lose(Path file, LossChoices choices) throws IOException {
+  /** Discards the data that is not durable, and returns the number of lost bytes. */
+  long dropUnsynced(Path file, LossChoices choices) throws IOException {
     try (RandomAccessFile content = new RandomAccessFile(file.toFile(), "rw")) {
       long size = content.length();
       long synced = Math.min(syncedBytes, size);
-      long kept = choices.keptBytes(synced, size);
-      long newSize = Math.clamp(length, kept, size);
-      long lost = pages.restore(file, content, synced, choices::loses);
+      long kept = choices.chooseKeptBytes(synced, size);
+      long newSize = Math.clamp(explicitLength, kept, size);
+      long lost = pages.restore(file, content, synced, choices::nextIsLost);
       if (kept < size) {
         lost += size - newSize + DiskPages.writtenBytes(file, content, kept, newSize);
         content.setLength(kept);

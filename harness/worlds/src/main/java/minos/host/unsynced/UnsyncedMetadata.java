@@ -8,7 +8,9 @@ import minos.cluster.PowerLossRule;
 
 /** The changes of names and sizes that are not durable yet, by one {@link PowerLossRule}. */
 sealed interface UnsyncedMetadata permits JournaledMetadata, PosixMetadata {
-  /** Older ones count as durable, since each may keep a removed file alive. */
+  /**
+   * Older changes beyond this number count as durable, since each may keep a removed file alive.
+   */
   int CHANGES_MAX = 200;
 
   static UnsyncedMetadata of(PowerLossRule rule) {

@@ -1,5 +1,5 @@
 /**
- * What a power loss takes from the data folder of a plain process, given its calls on files. Begin
+ * Models which data a plain process loses in a power loss, given its system calls on files. Begin
  * with {@link minos.host.unsynced.UnsyncedData}.
  */
 @NullMarked

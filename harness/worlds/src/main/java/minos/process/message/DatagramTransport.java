@@ -20,17 +20,17 @@ import org.jspecify.annotations.Nullable;
  * Minos; its own port is known from its first datagram.
  */
 final class DatagramTransport implements MessageTransport {
-  private static final int DATAGRAM_MAX = 65_507;
+  private static final int MAX_DATAGRAM_BYTES = 65_507;
   private static final int BUFFER_BYTES = 4 << 20;
 
   private final DatagramChannel channel;
   private final Selector selector;
-  private final MessageListener hearer;
+  private final MessageListener listener;
   private final int port;
-  private volatile @Nullable SocketAddress program;
+  private volatile @Nullable SocketAddress programAddress;
 
-  DatagramTransport(String name, MessageListener hearer) throws IOException {
-    this.hearer = hearer;
+  DatagramTransport(String name, MessageListener listener) throws IOException {
+    this.listener = listener;
     channel = DatagramChannel.open();
     channel.setOption(StandardSocketOptions.SO_RCVBUF, BUFFER_BYTES);
     channel.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
@@ -48,12 +48,12 @@ final class DatagramTransport implements MessageTransport {
   @Override
   public void send(ObjectNode object) {
     byte[] message = MessagingProgram.bytes(object);
-    SocketAddress to = program;
+    SocketAddress to = programAddress;
     if (to == null || !channel.isOpen()) {
       return; // Lost, as for any port without a listener.
     }
-    if (message.length > DATAGRAM_MAX) {
-      hearer.violated(
+    if (message.length > MAX_DATAGRAM_BYTES) {
+      listener.violated(
           "was sent a message of %,d bytes, too long for a datagram".formatted(message.length));
       return;
     }
@@ -65,19 +65,19 @@ final class DatagramTransport implements MessageTransport {
   }
 
   private void read() {
-    ByteBuffer buffer = ByteBuffer.allocateDirect(DATAGRAM_MAX);
+    ByteBuffer buffer = ByteBuffer.allocateDirect(MAX_DATAGRAM_BYTES);
     try {
       while (channel.isOpen()) {
         SocketAddress from = channel.receive(buffer);
         if (from == null) {
-          hearer.idle();
+          listener.idle();
           int unused = selector.select();
           continue;
         }
-        program = from;
+        programAddress = from;
         byte[] message = new byte[buffer.flip().remaining()];
         buffer.get(message).clear();
-        hearer.received(message);
+        listener.received(message);
       }
     } catch (ClosedChannelException | ClosedSelectorException e) {
       // The program has ended.

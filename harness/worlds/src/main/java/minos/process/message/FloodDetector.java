@@ -7,16 +7,16 @@ import java.util.function.LongSupplier;
  * clients wait; an endless loop never does. Used by a single thread.
  */
 final class FloodDetector {
-  private static final long NANOS_MAX = 3_000_000_000L;
+  private static final long MAX_BURST_NANOS = 3_000_000_000L;
 
   /**
    * A program must send more bytes than this to count as flooding, so that a pause of the whole
    * machine is not mistaken for a flood.
    */
-  private static final long BYTES_MAX = 4 << 20;
+  private static final long MAX_BURST_BYTES = 4 << 20;
 
   private final LongSupplier nanos;
-  private long since;
+  private long burstStartNanos;
   private long bytes;
 
   FloodDetector(LongSupplier nanos) {
@@ -24,12 +24,12 @@ final class FloodDetector {
   }
 
   /** Counts received bytes, and returns whether the program sends more than Minos can handle. */
-  boolean isFlooding(int more) {
+  boolean countAndDetectFlood(int newBytes) {
     if (bytes == 0) {
-      since = nanos.getAsLong();
+      burstStartNanos = nanos.getAsLong();
     }
-    bytes += more;
-    return bytes > BYTES_MAX && nanos.getAsLong() - since > NANOS_MAX;
+    bytes += newBytes;
+    return bytes > MAX_BURST_BYTES && nanos.getAsLong() - burstStartNanos > MAX_BURST_NANOS;
   }
 
   void reset() {

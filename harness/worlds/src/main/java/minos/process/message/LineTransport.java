@@ -11,36 +11,42 @@ import java.util.concurrent.BlockingQueue;
 
 /** Sends each message as a line on standard input, and reads lines from standard output. */
 final class LineTransport implements MessageTransport {
-  private static final int WAITING_MAX = 100_000;
+  private static final int QUEUE_CAPACITY = 100_000;
 
-  private final MessageListener hearer;
+  private final MessageListener listener;
 
-  /** Messages to be written by another thread than the event loop; empty for the end. */
-  private final BlockingQueue<Optional<ObjectNode>> waiting = new ArrayBlockingQueue<>(WAITING_MAX);
+  /**
+   * Messages for the writer thread, so that the event loop does not write; an empty element marks
+   * the end.
+   */
+  private final BlockingQueue<Optional<ObjectNode>> sendQueue =
+      new ArrayBlockingQueue<>(QUEUE_CAPACITY);
 
   private volatile boolean closed;
 
-  LineTransport(String name, InputStream from, OutputStream to, MessageListener hearer) {
-    this.hearer = hearer;
+  LineTransport(String name, InputStream from, OutputStream to, MessageListener listener) {
+    this.listener = listener;
     Thread.ofPlatform().daemon().name(name + " output").start(() -> read(from));
     Thread.ofPlatform().daemon().name(name + " input").start(() -> write(to));
   }
 
   @Override
   public void send(ObjectNode message) {
-    if (!closed && !waiting.offer(Optional.of(message))) {
+    if (!closed && !sendQueue.offer(Optional.of(message))) {
       close();
-      hearer.violated(
-          "does not read its standard input: %,d messages are waiting".formatted(WAITING_MAX));
+      listener.violated(
+          "does not read its standard input: %,d messages are waiting".formatted(QUEUE_CAPACITY));
     }
   }
 
   private void write(OutputStream to) {
     try (to) {
-      for (Optional<ObjectNode> next = waiting.take(); next.isPresent(); next = waiting.take()) {
+      for (Optional<ObjectNode> next = sendQueue.take();
+          next.isPresent();
+          next = sendQueue.take()) {
         to.write(MessagingProgram.bytes(next.get()));
         to.write('\n');
-        if (waiting.isEmpty()) {
+        if (sendQueue.isEmpty()) {
           to.flush();
         }
       }
@@ -56,20 +62,20 @@ final class LineTransport implements MessageTransport {
     ByteArrayOutputStream line = new ByteArrayOutputStream();
     try (from) {
       for (int count = from.read(buffer); count >= 0; count = from.read(buffer)) {
-        int begin = 0;
+        int lineStart = 0;
         for (int at = 0; at < count; at++) {
           if (buffer[at] == '\n') {
-            line.write(buffer, begin, at - begin);
-            begin = at + 1;
-            say(line);
+            line.write(buffer, lineStart, at - lineStart);
+            lineStart = at + 1;
+            deliverLine(line);
           }
         }
-        line.write(buffer, begin, count - begin);
+        line.write(buffer, lineStart, count - lineStart);
         if (from.available() == 0) {
-          hearer.idle();
+          listener.idle();
         }
-        if (line.size() > LENGTH_MAX) {
-          hearer.failed("wrote a line of more than %,d bytes".formatted(LENGTH_MAX));
+        if (line.size() > MAX_MESSAGE_BYTES) {
+          listener.failed("wrote a line of more than %,d bytes".formatted(MAX_MESSAGE_BYTES));
           return;
         }
       }
@@ -78,9 +84,9 @@ final class LineTransport implements MessageTransport {
     }
   }
 
-  private void say(ByteArrayOutputStream line) {
+  private void deliverLine(ByteArrayOutputStream line) {
     if (line.size() > 0 && !closed) {
-      hearer.received(line.toByteArray());
+      listener.received(line.toByteArray());
     }
     line.reset();
   }
@@ -88,7 +94,7 @@ final class LineTransport implements MessageTransport {
   @Override
   public void close() {
     closed = true;
-    waiting.clear();
-    waiting.offer(Optional.empty());
+    sendQueue.clear();
+    sendQueue.offer(Optional.empty());
   }
 }

@@ -20,7 +20,7 @@ public final class MessageDeliveryFaults {
   private static final long NANOS_PER_MICRO = 1_000;
 
   private final Map<String, Map<Long, List<Long>>> byLink = new HashMap<>();
-  private final Map<String, Long> sent = new HashMap<>();
+  private final Map<String, Long> sentCounts = new HashMap<>();
 
   /** Creates a list of messages to lose, duplicate or reorder in a run. */
   MessageDeliveryFaults(List<Mishap> all) {
@@ -40,18 +40,19 @@ public final class MessageDeliveryFaults {
   /**
    * Returns what happens to the next message from one node to another.
    *
-   * @return additional delay of each copy in nanoseconds; empty if there is no mishap
+   * @return additional delay of each copy in nanoseconds; empty if no fault is listed for the
+   *     message
    */
   Optional<List<Long>> next(String source, String target) {
     if (byLink.isEmpty()) {
       return Optional.empty();
     }
     String link = link(source, target);
-    long number = sent.merge(link, 1L, Long::sum);
+    long number = sentCounts.merge(link, 1L, Long::sum);
     return Optional.ofNullable(byLink.getOrDefault(link, Map.of()).get(number));
   }
 
-  /** A message that was sent, and its fate so far. */
+  /** A sent message, and its deliveries so far. */
   private static final class SentMessage {
     private final String source;
     private final String target;
@@ -76,18 +77,18 @@ public final class MessageDeliveryFaults {
      * @param newest newest message on this link that has arrived
      */
     void arrive(long nanos, SentMessage newest) {
-      long late;
+      long delayNanos;
       if (newest.number > number) {
         isOvertaken |= lateMicros.isEmpty();
-        late = newest.sentNanos - sentNanos + nanos - newest.arrivedNanos;
+        delayNanos = newest.sentNanos - sentNanos + nanos - newest.arrivedNanos;
       } else {
-        late = lateMicros.isEmpty() ? 0 : nanos - arrivedNanos;
+        delayNanos = lateMicros.isEmpty() ? 0 : nanos - arrivedNanos;
       }
       arrivedNanos = lateMicros.isEmpty() ? nanos : arrivedNanos;
-      lateMicros.add(late / NANOS_PER_MICRO);
+      lateMicros.add(delayNanos / NANOS_PER_MICRO);
     }
 
-    boolean isMishap() {
+    boolean hasFault() {
       return isLost || isOvertaken || lateMicros.size() > 1;
     }
   }
@@ -99,12 +100,12 @@ public final class MessageDeliveryFaults {
    *
    * @param logs the folder with the logs of its nodes
    */
-  public static List<Mishap> in(Path logs, List<String> nodes) throws IOException {
+  public static List<Mishap> readFromLogs(Path logs, List<String> nodes) throws IOException {
     if (Files.notExists(logs.resolve(MessageLog.FILE))) {
       return List.of();
     }
-    Map<Long, SentMessage> letters = new LinkedHashMap<>();
-    Map<String, Long> sent = new HashMap<>();
+    Map<Long, SentMessage> messages = new LinkedHashMap<>();
+    Map<String, Long> sentCounts = new HashMap<>();
     Map<String, SentMessage> newest = new HashMap<>();
     try (BufferedReader lines = Files.newBufferedReader(logs.resolve(MessageLog.FILE))) {
       for (String line = lines.readLine(); line != null; line = lines.readLine()) {
@@ -115,23 +116,28 @@ public final class MessageDeliveryFaults {
           String link = link(source, target);
           long id = event.path("id").asLong();
           long nanos = event.path("time").asLong();
-          SentMessage letter =
-              letters.computeIfAbsent(
+          SentMessage message =
+              messages.computeIfAbsent(
                   id,
-                  one -> new SentMessage(source, target, sent.merge(link, 1L, Long::sum), nanos));
+                  one ->
+                      new SentMessage(
+                          source, target, sentCounts.merge(link, 1L, Long::sum), nanos));
           switch (event.path("event").asText()) {
-            case "lost" -> letter.isLost = true;
+            case "lost" -> message.isLost = true;
             case "arrived" -> {
-              letter.arrive(nanos, newest.getOrDefault(link, letter));
-              newest.merge(link, letter, (was, is) -> is.number > was.number ? is : was);
+              message.arrive(nanos, newest.getOrDefault(link, message));
+              newest.merge(
+                  link,
+                  message,
+                  (previous, current) -> current.number > previous.number ? current : previous);
             }
             default -> {}
           }
         }
       }
     }
-    return letters.values().stream()
-        .filter(SentMessage::isMishap)
+    return messages.values().stream()
+        .filter(SentMessage::hasFault)
         .map(it -> new Mishap(it.source, it.target, it.number, it.lateMicros))
         .toList();
   }

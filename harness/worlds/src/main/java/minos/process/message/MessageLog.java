@@ -24,10 +24,10 @@ import org.jspecify.annotations.Nullable;
  */
 public final class MessageLog implements AutoCloseable {
   static final String FILE = "messages.jsonl";
-  private static final int WAITING_MAX = 1 << 16;
+  private static final int QUEUE_CAPACITY = 1 << 16;
 
   /** Waking the writer for each line would cost more than writing it. */
-  private static final Duration BATCH = Duration.ofMillis(30);
+  private static final Duration BATCH_INTERVAL = Duration.ofMillis(30);
 
   private static final ObjectWriter LINES =
       JSON.writer().without(SerializationFeature.FLUSH_AFTER_WRITE_VALUE);
@@ -35,12 +35,13 @@ public final class MessageLog implements AutoCloseable {
   private final Path folder;
 
   /** The lines that wait to be written; an empty element marks the end. */
-  private final BlockingQueue<Optional<Line>> waiting = new ArrayBlockingQueue<>(WAITING_MAX);
+  private final BlockingQueue<Optional<Line>> pendingLines =
+      new ArrayBlockingQueue<>(QUEUE_CAPACITY);
 
   private final Thread writer;
   private volatile @Nullable IOException failure;
 
-  /** Its components are the fields of its JSON. */
+  /** A line of the log; the record components are its JSON fields. */
   private sealed interface Line {}
 
   private record Began(long time, String wall) implements Line {}
@@ -50,7 +51,9 @@ public final class MessageLog implements AutoCloseable {
       implements Line {}
 
   /**
-   * @param event {@code arrived}, or why it was lost
+   * The arrival or loss of a message.
+   *
+   * @param event {@code arrived}, or why the message was lost
    */
   private record Ended(long id, long time, String event, String source, String target)
       implements Line {}
@@ -61,21 +64,21 @@ public final class MessageLog implements AutoCloseable {
   }
 
   /** Relates the times of this log to the clock of the machine. */
-  public void began(long nanos, Instant wall) {
+  public void logStart(long nanos, Instant wall) {
     put(Optional.of(new Began(nanos, wall.toString())));
   }
 
-  public void sent(long id, long nanos, String source, String target, JsonNode message) {
+  public void logSend(long id, long nanos, String source, String target, JsonNode message) {
     put(Optional.of(new Sent(id, nanos, "sent", source, target, message)));
   }
 
-  public void ended(long id, long nanos, String event, String source, String target) {
+  public void logOutcome(long id, long nanos, String event, String source, String target) {
     put(Optional.of(new Ended(id, nanos, event, source, target)));
   }
 
   private void put(Optional<Line> line) {
     try {
-      waiting.put(line);
+      pendingLines.put(line);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }
@@ -84,11 +87,13 @@ public final class MessageLog implements AutoCloseable {
   private void write() {
     try (JsonGenerator out = JSON.createGenerator(Files.newOutputStream(folder.resolve(FILE)))) {
       out.setRootValueSeparator(new SerializedString(""));
-      for (Optional<Line> next = waiting.take(); next.isPresent(); next = waiting.take()) {
+      for (Optional<Line> next = pendingLines.take();
+          next.isPresent();
+          next = pendingLines.take()) {
         LINES.writeValue(out, next.get());
         out.writeRaw('\n');
-        if (waiting.isEmpty()) {
-          Polling.pause(BATCH);
+        if (pendingLines.isEmpty()) {
+          Polling.pause(BATCH_INTERVAL);
         }
       }
     } catch (IOException e) {
@@ -105,7 +110,7 @@ public final class MessageLog implements AutoCloseable {
    */
   private void drain() {
     try {
-      while (waiting.take().isPresent()) {}
+      while (pendingLines.take().isPresent()) {}
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }

@@ -31,11 +31,11 @@ public final class MessageNetwork implements Network {
   private static final long MILLISECOND = 1_000_000;
 
   /** A fast local network: 0.1 to 0.5 ms, one message in a hundred up to 5 ms. */
-  private static final DelayDistribution FAST =
+  private static final DelayDistribution LAN_LATENCY =
       new DelayDistribution(100 * MICROSECOND, 500 * MICROSECOND, 0.01, 5 * MILLISECOND);
 
   /** The delay of a corrupted message that is retransmitted. */
-  private static final DelayDistribution RESEND =
+  private static final DelayDistribution RETRANSMIT_DELAY =
       new DelayDistribution(200 * MILLISECOND, 400 * MILLISECOND, 0, 400 * MILLISECOND);
 
   private final Time time;
@@ -44,20 +44,22 @@ public final class MessageNetwork implements Network {
   private final long seed;
   private final MessageLog log;
   private final Map<String, Consumer<ObjectNode>> receivers = new HashMap<>();
-  private final Map<String, SplittableRandom> links = new HashMap<>();
+  private final Map<String, SplittableRandom> randomByLink = new HashMap<>();
 
-  private final MessageDeliveryFaults mishaps;
+  private final MessageDeliveryFaults scriptedFaults;
 
   /** Receivers with the same latency as nodes, but without faults. */
   private final Set<String> services = new HashSet<>();
 
   private final FaultyLinks faults;
-  private long ids;
-  private long betweenNodes;
-  private long withServices;
+  private long nextId;
+  private long nodeMessageCount;
+  private long serviceMessageCount;
 
   /**
-   * @param latency of messages between nodes; empty for that of a fast local network
+   * Creates a network without receivers.
+   *
+   * @param latency the latency between nodes; empty for a fast local network
    */
   public MessageNetwork(
       Time time, List<String> nodes, Optional<Latency> latency, long seed, MessageLog log) {
@@ -66,8 +68,9 @@ public final class MessageNetwork implements Network {
     this.latency = latency;
     this.seed = seed;
     this.log = log;
-    this.mishaps = new MessageDeliveryFaults(latency.map(Latency::mishaps).orElse(List.of()));
-    this.faults = new FaultyLinks(nodes, () -> RESEND, time::nanos, "Minos' own network");
+    this.scriptedFaults =
+        new MessageDeliveryFaults(latency.map(Latency::mishaps).orElse(List.of()));
+    this.faults = new FaultyLinks(nodes, () -> RETRANSMIT_DELAY, time::nanos, "Minos' own network");
   }
 
   /** Adds a receiver for all messages to this name. */
@@ -87,43 +90,46 @@ public final class MessageNetwork implements Network {
   }
 
   /** Whether there is a receiver of that name. */
-  public synchronized boolean reaches(String name) {
+  public synchronized boolean hasReceiver(String name) {
     return receivers.containsKey(name);
   }
 
   /** Sends a message, which must not be changed afterwards. */
   public synchronized void send(String source, String target, ObjectNode message) {
-    long id = ids++;
-    log.sent(id, time.nanos(), source, target, message);
+    long id = nextId++;
+    log.logSend(id, time.nanos(), source, target, message);
     int from = nodes.indexOf(source);
     int to = nodes.indexOf(target);
     if (from == PartitionPacketFilter.CLIENTS
         || to == PartitionPacketFilter.CLIENTS
         || from == to) {
-      boolean far = services.contains(source) || services.contains(target);
-      withServices += far ? 1 : 0;
-      long usual = far ? drawLatency(chance(source, target)) : 0;
-      time.after(usual, () -> arrive(id, source, target, message));
+      boolean involvesService = services.contains(source) || services.contains(target);
+      serviceMessageCount += involvesService ? 1 : 0;
+      long latencyNanos = involvesService ? drawLatency(linkRandom(source, target)) : 0;
+      time.after(latencyNanos, () -> arrive(id, source, target, message));
       return;
     }
-    betweenNodes++;
-    SplittableRandom chance = chance(source, target);
-    long usual = drawLatency(chance);
-    List<Long> copies = mishaps.next(source, target).orElseGet(() -> faults.fate(from, to, chance));
+    nodeMessageCount++;
+    SplittableRandom linkRandom = linkRandom(source, target);
+    long latencyNanos = drawLatency(linkRandom);
+    List<Long> copies =
+        scriptedFaults
+            .next(source, target)
+            .orElseGet(() -> faults.drawDelays(from, to, linkRandom));
     if (copies.isEmpty()) {
-      log.ended(id, time.nanos(), "lost", source, target);
+      log.logOutcome(id, time.nanos(), "lost", source, target);
     }
-    for (long more : copies) {
-      time.after(usual + more, () -> arrive(id, source, target, message));
+    for (long extraNanos : copies) {
+      time.after(latencyNanos + extraNanos, () -> arrive(id, source, target, message));
     }
   }
 
-  private long drawLatency(SplittableRandom chance) {
-    return latency.isPresent() ? latency.get().draw(chance) : FAST.draw(chance);
+  private long drawLatency(SplittableRandom linkRandom) {
+    return latency.isPresent() ? latency.get().draw(linkRandom) : LAN_LATENCY.draw(linkRandom);
   }
 
-  private SplittableRandom chance(String source, String target) {
-    return links.computeIfAbsent(
+  private SplittableRandom linkRandom(String source, String target) {
+    return randomByLink.computeIfAbsent(
         source + " " + target, link -> new SplittableRandom(seed + 31L * link.hashCode()));
   }
 
@@ -132,26 +138,26 @@ public final class MessageNetwork implements Network {
     int from = nodes.indexOf(source);
     int to = nodes.indexOf(target);
     Consumer<ObjectNode> receiver = receivers.get(target);
-    boolean safe = services.contains(source) || services.contains(target);
-    if (!safe && !faults.passes(from, to)) {
+    boolean involvesService = services.contains(source) || services.contains(target);
+    if (!involvesService && !faults.passes(from, to)) {
       faults.countDropped(from, to);
-      log.ended(id, time.nanos(), "cut", source, target);
+      log.logOutcome(id, time.nanos(), "cut", source, target);
     } else if (receiver == null) {
-      log.ended(id, time.nanos(), "nobody", source, target);
+      log.logOutcome(id, time.nanos(), "nobody", source, target);
     } else {
-      log.ended(id, time.nanos(), "arrived", source, target);
+      log.logOutcome(id, time.nanos(), "arrived", source, target);
       receiver.accept(message);
     }
   }
 
   /** The number of messages between nodes so far. */
-  public synchronized long betweenNodes() {
-    return betweenNodes;
+  public synchronized long nodeMessageCount() {
+    return nodeMessageCount;
   }
 
   /** The number of messages to and from services of Minos so far. */
-  synchronized long withServices() {
-    return withServices;
+  synchronized long serviceMessageCount() {
+    return serviceMessageCount;
   }
 
   @Override

@@ -39,22 +39,22 @@ public interface MessageProtocol {
   TransportKind transport();
 
   /** Called before the first program starts; services of Minos can join the network here. */
-  default void begin(MessageNetwork post) {}
+  default void begin(MessageNetwork network) {}
 
   /**
    * The complete command of a node's program.
    *
-   * @param words as the user gave them
-   * @param port port where Minos receives its datagrams; empty if it sends none
+   * @param userCommand the command as the user gave it
+   * @param port the port on which Minos receives the program's datagrams; empty if it sends none
    */
-  List<String> command(List<String> words, String node, OptionalInt port);
+  List<String> command(List<String> userCommand, String node, OptionalInt port);
 
   /** The first message to a program after its start; empty if the program sends first. */
   Optional<ObjectNode> firstMessage(String node);
 
   /**
-   * Whether a message also reaches a program that is not ready yet. Others wait until it is, since
-   * a program that does not know its own id yet could not handle them.
+   * Whether a message is delivered even to a program that is not ready yet. Other messages are
+   * queued, since a program that does not know its own id yet could not handle them.
    */
   default boolean reachesStartingProgram(ObjectNode message) {
     return true;
@@ -66,7 +66,7 @@ public interface MessageProtocol {
   Interpretation interpret(String node, ObjectNode message);
 
   /** Opens a client, which joins the network under its own name. */
-  Client open(int process, MessageNetwork post);
+  Client open(int process, MessageNetwork network);
 
   /**
    * Describes mistakes of the programs that this protocol tolerates, one line each. Asked at the

@@ -5,7 +5,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 /** Sends messages to a program and receives those that it sends. */
 interface MessageTransport extends AutoCloseable {
   /** The maximum length of a message; a longer one is a protocol violation. */
-  int LENGTH_MAX = 1 << 20;
+  int MAX_MESSAGE_BYTES = 1 << 20;
 
   /** Sends a message to the program without waiting; it may be lost. */
   void send(ObjectNode message);
@@ -22,7 +22,7 @@ interface MessageTransport extends AutoCloseable {
     void idle();
 
     /** Called when the program violated the protocol, with a description. */
-    void violated(String what);
+    void violated(String violation);
 
     /** Called when the program violated the protocol so badly that no more messages can be read. */
     void failed(String why);

@@ -25,34 +25,34 @@ import minos.time.Time;
  * A running program that exchanges all its messages through Minos, in a {@link MessageProtocol}.
  */
 final class MessagingProgram implements RunningProgram, MessageTransport.MessageListener {
-  private static final int QUOTED_MAX = 120;
+  private static final int MAX_QUOTE_LENGTH = 120;
 
   /**
    * The maximum number of bytes that may wait for delivery; when it is reached, the program has to
    * wait.
    */
-  private static final int UNHEARD_BYTES_MAX = 16 << 20;
+  private static final int MAX_PENDING_BYTES = 16 << 20;
 
   /** Memory of a message in addition to its text. */
-  private static final int MESSAGE_BYTES = 200;
+  private static final int MESSAGE_OVERHEAD_BYTES = 200;
 
   private final String node;
-  private final MessagingLauncher setting;
+  private final MessagingLauncher launcher;
   private final ProtocolViolations violations;
   private final CompletableFuture<Boolean> ready = new CompletableFuture<>();
-  private final Semaphore room = new Semaphore(UNHEARD_BYTES_MAX);
-  private final FloodDetector torrent;
-  private final AtomicBoolean over = new AtomicBoolean();
+  private final Semaphore capacity = new Semaphore(MAX_PENDING_BYTES);
+  private final FloodDetector floodDetector;
+  private final AtomicBoolean hasEnded = new AtomicBoolean();
   private final ProcessTree program;
-  private final MessageTransport carrier;
+  private final MessageTransport transport;
 
   /** Messages that wait until the program is ready. Used on the event loop only. */
-  private final List<ObjectNode> early = new ArrayList<>();
+  private final List<ObjectNode> queuedUntilReady = new ArrayList<>();
 
   /**
    * Starts the programs of a cluster.
    *
-   * @param words of the command, as the user gave them
+   * @param words the command as the user gave it
    * @param outputFiles files for their standard streams
    */
   record MessagingLauncher(
@@ -68,30 +68,31 @@ final class MessagingProgram implements RunningProgram, MessageTransport.Message
     }
   }
 
-  private MessagingProgram(String node, MessagingLauncher setting, ProtocolViolations violations)
+  private MessagingProgram(String node, MessagingLauncher launcher, ProtocolViolations violations)
       throws IOException {
     this.node = node;
-    this.setting = setting;
+    this.launcher = launcher;
     this.violations = violations;
-    this.torrent = new FloodDetector(setting.time()::nanos);
-    boolean datagrams = setting.dialect().transport() == MessageProtocol.TransportKind.DATAGRAMS;
+    this.floodDetector = new FloodDetector(launcher.time()::nanos);
+    boolean datagrams = launcher.dialect().transport() == MessageProtocol.TransportKind.DATAGRAMS;
     Optional<DatagramTransport> socket =
         datagrams ? Optional.of(new DatagramTransport(node, this)) : Optional.empty();
     OptionalInt port =
         socket.isPresent() ? OptionalInt.of(socket.get().port()) : OptionalInt.empty();
     try {
-      List<String> command = setting.dialect().command(setting.words(), node, port);
-      program = ProcessTree.start(LocalProgram.of(command), setting.outputFiles(), node, datagrams);
+      List<String> command = launcher.dialect().command(launcher.words(), node, port);
+      program =
+          ProcessTree.start(LocalProgram.of(command), launcher.outputFiles(), node, datagrams);
     } catch (IOException e) {
       socket.ifPresent(DatagramTransport::close);
       throw e;
     }
-    carrier =
+    transport =
         socket
             .<MessageTransport>map(it -> it)
             .orElseGet(() -> new LineTransport(node, program.output(), program.input(), this));
-    setting.post().join(node, this::deliver);
-    setting.dialect().firstMessage(node).ifPresent(carrier::send);
+    launcher.post().join(node, this::deliver);
+    launcher.dialect().firstMessage(node).ifPresent(transport::send);
   }
 
   @Override
@@ -105,94 +106,94 @@ final class MessagingProgram implements RunningProgram, MessageTransport.Message
   }
 
   @Override
-  public String waitsFor() {
-    return setting.dialect().notReadyReason();
+  public String notReadyReason() {
+    return launcher.dialect().notReadyReason();
   }
 
   @Override
   public void received(byte[] message) {
-    if (over.get()) {
+    if (hasEnded.get()) {
       return;
     }
-    int cost = message.length + MESSAGE_BYTES;
-    if (torrent.isFlooding(cost)) {
+    int cost = message.length + MESSAGE_OVERHEAD_BYTES;
+    if (floodDetector.countAndDetectFlood(cost)) {
       failed("sent messages without pause, faster than Minos can deliver them");
       return;
     }
-    room.acquireUninterruptibly(cost);
+    capacity.acquireUninterruptibly(cost);
     try {
       if (JSON.readTree(message) instanceof ObjectNode object) {
-        setting
+        launcher
             .time()
             .after(
                 0,
                 () -> {
-                  room.release(cost);
-                  hear(object);
+                  capacity.release(cost);
+                  handleMessage(object);
                 });
         return;
       }
     } catch (IOException e) {
       // Reported below, with the message.
     }
-    room.release(cost);
+    capacity.release(cost);
     violated(
         "sent something that is not a JSON object%s: %s"
             .formatted(
-                setting.dialect().transport() == MessageProtocol.TransportKind.LINES
+                launcher.dialect().transport() == MessageProtocol.TransportKind.LINES
                     ? " (logs belong to standard error)"
                     : "",
                 quoted(message)));
   }
 
   private void deliver(ObjectNode message) {
-    if (ready.isDone() || setting.dialect().reachesStartingProgram(message)) {
-      carrier.send(message);
+    if (ready.isDone() || launcher.dialect().reachesStartingProgram(message)) {
+      transport.send(message);
     } else {
-      early.add(message);
+      queuedUntilReady.add(message);
     }
   }
 
-  private void hear(ObjectNode message) {
-    switch (setting.dialect().interpret(node, message)) {
+  private void handleMessage(ObjectNode message) {
+    switch (launcher.dialect().interpret(node, message)) {
       case MessageProtocol.Interpretation.Ready() -> {
         ready.complete(true);
-        early.forEach(carrier::send);
-        early.clear();
+        queuedUntilReady.forEach(transport::send);
+        queuedUntilReady.clear();
       }
-      case MessageProtocol.Interpretation.Reply(ObjectNode answer) -> carrier.send(answer);
+      case MessageProtocol.Interpretation.Reply(ObjectNode answer) -> transport.send(answer);
       case MessageProtocol.Interpretation.Invalid(String why) ->
           violated(why + ": " + quoted(bytes(message)));
       case MessageProtocol.Interpretation.Forward(List<String> targets) ->
-          targets.forEach(target -> setting.post().send(node, target, message));
+          targets.forEach(target -> launcher.post().send(node, target, message));
     }
   }
 
   @Override
   public void idle() {
-    torrent.reset();
+    floodDetector.reset();
   }
 
   @Override
-  public void violated(String what) {
-    violations.add(what);
+  public void violated(String violation) {
+    violations.add(violation);
   }
 
   @Override
   public void failed(String why) {
-    if (over.compareAndSet(false, true)) {
+    if (hasEnded.compareAndSet(false, true)) {
       violations.add(why + ", and was killed for it");
       program.destroy();
     }
   }
 
   @Override
-  public void end() {
-    setting.post().leave(node);
-    carrier.close();
+  public void releaseResources() {
+    launcher.post().leave(node);
+    transport.close();
     ready.complete(false);
-    over.set(true);
-    room.release(UNHEARD_BYTES_MAX); // Later messages are ignored.
+    hasEnded.set(true);
+    capacity.release(MAX_PENDING_BYTES); // Later messages are ignored.
   }
 
   static byte[] bytes(JsonNode message) {
@@ -205,6 +206,6 @@ final class MessagingProgram implements RunningProgram, MessageTransport.Message
 
   private static String quoted(byte[] message) {
     String text = new String(message, StandardCharsets.UTF_8).strip();
-    return text.length() <= QUOTED_MAX ? text : text.substring(0, QUOTED_MAX) + " ...";
+    return text.length() <= MAX_QUOTE_LENGTH ? text : text.substring(0, MAX_QUOTE_LENGTH) + " ...";
   }
 }

@@ -27,20 +27,20 @@ public final class MessagingProgramCluster implements Cluster {
    * Programs written as an exercise may take long to replace a lost leader: Maelstrom's own Raft up
    * to 4 s.
    */
-  private static final Duration TAKEOVER = Duration.ofSeconds(10);
+  private static final Duration FAILOVER_TIME = Duration.ofSeconds(10);
 
-  private final MessageProtocol dialect;
-  private final List<String> words;
+  private final MessageProtocol protocol;
+  private final List<String> userCommand;
   private final MessageLog log;
-  private final MessageNetwork post;
+  private final MessageNetwork messageNetwork;
   private final ClusterPrograms programs;
 
-  private MessagingProgramCluster(MessageProtocol dialect, Setup setup, Path folder, Time time) {
-    this.dialect = dialect;
-    this.words = setup.deployment().program();
+  private MessagingProgramCluster(MessageProtocol protocol, Setup setup, Path folder, Time time) {
+    this.protocol = protocol;
+    this.userCommand = setup.deployment().program();
     this.log = new MessageLog(folder);
-    log.began(time.nanos(), WallClock.now());
-    this.post =
+    log.logStart(time.nanos(), WallClock.now());
+    this.messageNetwork =
         new MessageNetwork(time, setup.nodes(), setup.deployment().latency(), setup.seed(), log);
     this.programs =
         new ClusterPrograms(
@@ -48,20 +48,21 @@ public final class MessagingProgramCluster implements Cluster {
             folder,
             time,
             outputFiles ->
-                new MessagingProgram.MessagingLauncher(dialect, post, time, words, outputFiles));
-    dialect.begin(post);
+                new MessagingProgram.MessagingLauncher(
+                    protocol, messageNetwork, time, userCommand, outputFiles));
+    protocol.begin(messageNetwork);
   }
 
   /**
    * Starts all programs and waits until they are ready.
    *
-   * @param setup with the command of a node, which the protocol completes
+   * @param setup contains the command of a node, which the protocol completes
    * @throws ClusterFailed with the last output of the first program that is not ready
    */
-  public static MessagingProgramCluster start(MessageProtocol dialect, Setup setup, Time time)
+  public static MessagingProgramCluster start(MessageProtocol protocol, Setup setup, Time time)
       throws ClusterFailed {
     MessagingProgramCluster cluster =
-        new MessagingProgramCluster(dialect, setup, ClusterPrograms.folder(), time);
+        new MessagingProgramCluster(protocol, setup, ClusterPrograms.createFolder(), time);
     try {
       cluster.programs.start(setup.nodes());
       return cluster;
@@ -84,12 +85,12 @@ public final class MessagingProgramCluster implements Cluster {
 
   @Override
   public Network network() {
-    return post;
+    return messageNetwork;
   }
 
   @Override
   public Client open(int process) {
-    return dialect.open(process, post);
+    return protocol.open(process, messageNetwork);
   }
 
   @Override
@@ -99,7 +100,7 @@ public final class MessagingProgramCluster implements Cluster {
 
   @Override
   public List<String> primaries() {
-    return dialect.primaries();
+    return protocol.primaries();
   }
 
   @Override
@@ -110,17 +111,22 @@ public final class MessagingProgramCluster implements Cluster {
   @Override
   public Map<String, String> description() {
     return new TreeMap<>(
-        Map.of("program", String.join(" ", words), "network", "simulated by Minos, from the seed"));
+        Map.of(
+            "program",
+            String.join(" ", userCommand),
+            "network",
+            "simulated by Minos, from the seed"));
   }
 
   @Override
   public List<String> remarks() {
-    return dialect.remarks();
+    return protocol.remarks();
   }
 
   @Override
   public OptionalLong messages() {
-    return OptionalLong.of(post.betweenNodes() + post.withServices());
+    return OptionalLong.of(
+        messageNetwork.nodeMessageCount() + messageNetwork.serviceMessageCount());
   }
 
   @Override
@@ -135,12 +141,12 @@ public final class MessagingProgramCluster implements Cluster {
 
   @Override
   public Duration takeover() {
-    return TAKEOVER;
+    return FAILOVER_TIME;
   }
 
   @Override
   public Optional<String> overload() {
-    return MachineLoad.here().filter(MachineLoad::isHeavy).map(MachineLoad::toString);
+    return MachineLoad.local().filter(MachineLoad::isHeavy).map(MachineLoad::toString);
   }
 
   @Override
@@ -158,7 +164,7 @@ public final class MessagingProgramCluster implements Cluster {
 
   @Override
   public void close() {
-    programs.end();
+    programs.killAll();
     log.close();
     programs.close();
   }

@@ -25,20 +25,22 @@ import minos.process.relay.SocketTable.End;
  * lsof.
  */
 public final class ConnectionOwners {
-  static final String SOMEBODY_ELSE = "";
+  static final String NOT_A_NODE = "";
 
-  private final Supplier<Map<String, List<Long>>> programs;
+  private final Supplier<Map<String, List<Long>>> pidsByNode;
 
-  /** The last answer of {@link #programs}, which has to search all processes of the machine. */
+  /** The cached result of {@link #pidsByNode}, which has to search all processes of the machine. */
   private volatile Map<String, List<Long>> knownProcesses = Map.of();
 
   private final SocketFinder sockets = new SocketFinder(SocketTable::read);
 
   /**
-   * @param programs process ids by node
+   * Creates a lookup for the nodes of a cluster.
+   *
+   * @param pidsByNode supplies the process ids of each node
    */
-  ConnectionOwners(Supplier<Map<String, List<Long>>> programs) {
-    this.programs = programs;
+  ConnectionOwners(Supplier<Map<String, List<Long>>> pidsByNode) {
+    this.pidsByNode = pidsByNode;
   }
 
   /** Whether this operating system shows the owners of connections. */
@@ -49,22 +51,24 @@ public final class ConnectionOwners {
   /**
    * Finds the node that opened a connection which Minos has accepted.
    *
-   * @return a node, or {@link #SOMEBODY_ELSE}; empty if it was closed too early
+   * @return a node, or {@link #NOT_A_NODE}; empty if it was closed too early
    */
   Optional<String> caller(Socket accepted) throws IOException {
     Optional<String> inode = inodeOfCaller(accepted);
-    Optional<String> known = inode.flatMap(it -> owner(it, knownProcesses));
-    if (known.isPresent() || inode.isEmpty() || inodeOfCaller(accepted).isEmpty()) {
-      return known;
+    Optional<String> cachedOwner = inode.flatMap(it -> owner(it, knownProcesses));
+    if (cachedOwner.isPresent() || inode.isEmpty() || inodeOfCaller(accepted).isEmpty()) {
+      return cachedOwner;
     }
-    knownProcesses = programs.get();
-    Optional<String> started = owner(inode.get(), knownProcesses);
-    return started.isPresent() ? started : inodeOfCaller(accepted).map(stillOpen -> SOMEBODY_ELSE);
+    knownProcesses = pidsByNode.get();
+    Optional<String> refreshedOwner = owner(inode.get(), knownProcesses);
+    return refreshedOwner.isPresent()
+        ? refreshedOwner
+        : inodeOfCaller(accepted).map(stillOpen -> NOT_A_NODE);
   }
 
   private Optional<String> inodeOfCaller(Socket accepted) throws IOException {
-    if (SocketDiagnostics.HERE.isPresent()) {
-      return SocketDiagnostics.HERE
+    if (SocketDiagnostics.INSTANCE.isPresent()) {
+      return SocketDiagnostics.INSTANCE
           .get()
           .inode(
               (InetSocketAddress) accepted.getRemoteSocketAddress(),
@@ -78,14 +82,14 @@ public final class ConnectionOwners {
 
   private static Optional<String> owner(String inode, Map<String, List<Long>> byNode) {
     return byNode.entrySet().stream()
-        .filter(
-            node -> node.getValue().stream().anyMatch(process -> sockets(process).contains(inode)))
+        .filter(node ->
+            node.getValue().stream().anyMatch(process -> socketInodes(process).contains(inode)))
         .map(Map.Entry::getKey)
         .findFirst();
   }
 
   /** Connections between two nodes that bypass Minos, so that it cannot cut them. */
-  List<String> direct() throws IOException {
+  List<String> directConnections() throws IOException {
     Map<String, String> owners = owners();
     Map<String, End> byPair = new HashMap<>();
     for (End end : SocketTable.readAll()) {
@@ -96,11 +100,13 @@ public final class ConnectionOwners {
     List<String> direct = new ArrayList<>();
     for (End end : byPair.values()) {
       End other = byPair.get(end.remote() + " " + end.local());
-      String one = owners.get(end.inode());
-      if (other != null && one != null) {
-        String two = String.valueOf(owners.get(other.inode()));
-        if (one.compareTo(two) < 0) {
-          direct.add("%s and %s (ports %d and %d)".formatted(one, two, end.port(), other.port()));
+      String localOwner = owners.get(end.inode());
+      if (other != null && localOwner != null) {
+        String remoteOwner = String.valueOf(owners.get(other.inode()));
+        if (localOwner.compareTo(remoteOwner) < 0) {
+          direct.add(
+              "%s and %s (ports %d and %d)"
+                  .formatted(localOwner, remoteOwner, end.port(), other.port()));
         }
       }
     }
@@ -117,12 +123,12 @@ public final class ConnectionOwners {
   }
 
   /** The ports on which a process listens. */
-  public static ListeningPorts listening(long process) throws IOException {
-    return new ConnectionOwners(() -> Map.of("", List.of(process))).listening();
+  public static ListeningPorts listeningPorts(long process) throws IOException {
+    return new ConnectionOwners(() -> Map.of("", List.of(process))).listeningPorts();
   }
 
   /** The ports on which the nodes listen. */
-  ListeningPorts listening() throws IOException {
+  ListeningPorts listeningPorts() throws IOException {
     Map<String, String> owners = owners();
     SortedMap<Integer, Set<String>> ports = new TreeMap<>();
     for (End end : SocketTable.readListening()) {
@@ -135,18 +141,19 @@ public final class ConnectionOwners {
 
   /** The owning node of each open socket, by inode. */
   private Map<String, String> owners() {
-    knownProcesses = programs.get();
+    knownProcesses = pidsByNode.get();
     return owners(knownProcesses);
   }
 
   private static Map<String, String> owners(Map<String, List<Long>> byNode) {
     Map<String, String> owners = new HashMap<>();
     byNode.forEach((node, processes) ->
-        processes.forEach(process -> sockets(process).forEach(inode -> owners.put(inode, node))));
+        processes.forEach(
+            process -> socketInodes(process).forEach(inode -> owners.put(inode, node))));
     return owners;
   }
 
-  private static List<String> sockets(long process) {
+  private static List<String> socketInodes(long process) {
     if (!SocketTable.IPV4.exists()) {
       return List.of(String.valueOf(process));
     }

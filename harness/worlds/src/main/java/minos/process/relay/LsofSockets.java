@@ -12,10 +12,10 @@ import minos.process.relay.SocketTable.End;
 
 /**
  * Lists TCP sockets with lsof, where there is no /proc, in the form of a {@link SocketTable}. The
- * id of a socket's process stands for its inode.
+ * owner's process id replaces a socket's inode.
  */
 final class LsofSockets {
-  private static final Duration LIMIT = Duration.ofSeconds(10);
+  private static final Duration LSOF_TIMEOUT = Duration.ofSeconds(10);
   private static final Pattern NAME = Pattern.compile("n(\\S+?):(\\d+)(?:->(\\S+):(\\d+))?");
   private static final Pattern IPV4 = Pattern.compile("(\\d+)\\.(\\d+)\\.(\\d+)\\.(\\d+)");
 
@@ -26,10 +26,12 @@ final class LsofSockets {
   }
 
   static List<End> read() {
-    return parse(LocalProgram.of("lsof", "-w", "-nP", "-iTCP", "-Fpn").run(LIMIT).output());
+    return parse(LocalProgram.of("lsof", "-w", "-nP", "-iTCP", "-Fpn").run(LSOF_TIMEOUT).output());
   }
 
   /**
+   * Parses the output of lsof.
+   *
    * @param output a line {@code p17} for each process, and {@code n*:80} or {@code nLOCAL->REMOTE}
    *     for each of its sockets
    */
@@ -41,13 +43,13 @@ final class LsofSockets {
       if (line.startsWith("p")) {
         process = line.substring(1);
       } else if (name.matches()) {
-        String local = asInTable(name.group(1), name.group(2));
+        String local = toProcNetFormat(name.group(1), name.group(2));
         ends.add(
             name.group(3) == null
-                ? new End(local, asInTable("*", "0"), SocketTable.LISTEN, process)
+                ? new End(local, toProcNetFormat("*", "0"), SocketTable.LISTEN, process)
                 : new End(
                     local,
-                    asInTable(name.group(3), name.group(4)),
+                    toProcNetFormat(name.group(3), name.group(4)),
                     SocketTable.ESTABLISHED,
                     process));
       }
@@ -55,7 +57,7 @@ final class LsofSockets {
     return ends;
   }
 
-  private static String asInTable(String host, String port) {
+  private static String toProcNetFormat(String host, String port) {
     Matcher bytes = IPV4.matcher(host.equals("[::1]") ? "0.0.0.1" : host);
     String reversed =
         bytes.find()

@@ -27,13 +27,13 @@ final class RelayPort implements AutoCloseable {
   /**
    * Opens a port that accepts connections.
    *
-   * @param handler runs on a thread of its own for each
+   * @param handler runs on a separate thread for each connection
    */
   RelayPort(InetSocketAddress address, Consumer<Socket> handler) throws IOException {
     this.address = address;
     this.handler = handler;
     try {
-      if (SocketDiagnostics.HERE.isPresent()) {
+      if (SocketDiagnostics.INSTANCE.isPresent()) {
         reservation.setOption(StandardSocketOptions.SO_REUSEPORT, true);
         reservation.setReuseAddress(true); // connections of an earlier run may be in TIME_WAIT
         reservation.bind(address);

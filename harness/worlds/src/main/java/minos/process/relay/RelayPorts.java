@@ -19,15 +19,16 @@ import minos.time.BlockingWork;
 import minos.time.Polling;
 
 /**
- * The ports through which connections enter the relay. They refuse a connection if its server
- * would: stores retry after a refusal, but take a reset for the failure of a peer. Thread-safe.
+ * The ports through which connections enter the relay. They refuse a connection if the target
+ * server would: stores retry after a refusal, but treat a reset as the failure of a peer.
+ * Thread-safe.
  */
 final class RelayPorts implements AutoCloseable {
   /** Nothing can listen on this port, so the kernel refuses each connection to it. */
-  static final int REFUSING = 0;
+  static final int REFUSING_PORT = 0;
 
   private static final MinosLog LOG = MinosLog.of(RelayPorts.class);
-  private static final Duration POLL = Duration.ofMillis(10);
+  private static final Duration POLL_INTERVAL = Duration.ofMillis(10);
 
   private final Handler handler;
   private final List<Link> links = new CopyOnWriteArrayList<>();
@@ -38,6 +39,8 @@ final class RelayPorts implements AutoCloseable {
   /** Relays a connection to a port of a server. */
   interface Handler {
     /**
+     * Relays an accepted connection.
+     *
      * @param source the calling node, if the port identifies it
      */
     void connect(Socket caller, Optional<String> source, ServerLocation server, int port);
@@ -49,7 +52,7 @@ final class RelayPorts implements AutoCloseable {
   private static final class Link {
     final ServerLocation server;
     final int port;
-    final List<RelayPort> entries = new CopyOnWriteArrayList<>();
+    final List<RelayPort> entryPorts = new CopyOnWriteArrayList<>();
     volatile boolean refuses;
 
     Link(ServerLocation server, int port) {
@@ -58,9 +61,9 @@ final class RelayPorts implements AutoCloseable {
     }
 
     synchronized void update() {
-      boolean isClosed = SocketDiagnostics.isClosed(server, port);
+      boolean isClosed = SocketDiagnostics.isPortClosed(server, port);
       try {
-        for (RelayPort entry : entries) {
+        for (RelayPort entry : entryPorts) {
           if (isClosed) {
             entry.refuse();
           } else {
@@ -82,28 +85,28 @@ final class RelayPorts implements AutoCloseable {
    * Opens a port through which others reach a server, both on 127.0.0.1 and on the server's own
    * address, so that servers have different addresses, as in containers.
    *
-   * @param number a free port
+   * @param relayPort a free port
    * @param port port of the server
    */
-  void openLink(int number, ServerLocation server, int port) throws IOException {
+  void openLink(int relayPort, ServerLocation server, int port) throws IOException {
     Link link = new Link(server, port);
     links.add(link);
     for (String address : Set.copyOf(List.of(ServerLocation.LOCALHOST, server.address()))) {
-      link.entries.add(
+      link.entryPorts.add(
           new RelayPort(
-              new InetSocketAddress(address, number),
+              new InetSocketAddress(address, relayPort),
               caller -> handler.connect(caller, Optional.empty(), server, port)));
     }
   }
 
   /** From now on, a link listens only while its server does. */
   void followServers() {
-    followsServers = SocketDiagnostics.HERE.isPresent();
+    followsServers = SocketDiagnostics.INSTANCE.isPresent();
     links.forEach(Link::update);
     BlockingWork.start(() -> {
       while (followsServers && !closed) {
         links.forEach(Link::update);
-        Polling.pause(POLL);
+        Polling.pause(POLL_INTERVAL);
       }
     });
   }
@@ -113,7 +116,10 @@ final class RelayPorts implements AutoCloseable {
     update(link -> link.server.node().equals(node));
   }
 
-  /** The same for those that refuse connections, which is cheap enough for each message. */
+  /**
+   * Like {@link #updateLinks}, but only for links that refuse connections, which is cheap enough
+   * for each message.
+   */
   void updateRefusingLinks(String node) {
     update(link -> link.refuses && link.server.node().equals(node));
   }
@@ -125,12 +131,12 @@ final class RelayPorts implements AutoCloseable {
   }
 
   /**
-   * Returns the port for a redirected connection. Each caller has its own, which identifies it even
-   * if it closes the connection at once.
+   * Returns the port for a redirected connection. Each calling node gets its own port, which
+   * identifies the node even if it closes the connection at once.
    */
   synchronized int redirect(String source, ServerLocation server, InetSocketAddress target) {
-    if (closed || SocketDiagnostics.isClosed(server, target.getPort())) {
-      return REFUSING;
+    if (closed || SocketDiagnostics.isPortClosed(server, target.getPort())) {
+      return REFUSING_PORT;
     }
     return redirects
         .computeIfAbsent(new Route(source, target), route -> open(route, server))
@@ -152,7 +158,7 @@ final class RelayPorts implements AutoCloseable {
   @Override
   public synchronized void close() {
     closed = true;
-    links.forEach(link -> link.entries.forEach(TcpRelay::closeQuietly));
+    links.forEach(link -> link.entryPorts.forEach(TcpRelay::closeQuietly));
     redirects.values().forEach(TcpRelay::closeQuietly);
   }
 }

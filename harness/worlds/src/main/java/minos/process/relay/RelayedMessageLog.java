@@ -11,7 +11,7 @@ import minos.time.WallClock;
 /** Logs the messages that servers send each other through the relay. Thread-safe. */
 final class RelayedMessageLog implements AutoCloseable {
   /** The id of a message that is not logged. */
-  static final long NONE = -1;
+  static final long NOT_LOGGED = -1;
 
   /** The maximum number of messages to log, which take about 200 MB. */
   private static final long MESSAGES_MAX = 500_000;
@@ -19,36 +19,40 @@ final class RelayedMessageLog implements AutoCloseable {
   private final MessageLog log;
   private final Time time;
   private final List<String> nodes;
-  private final AtomicLong ids = new AtomicLong();
+  private final AtomicLong nextId = new AtomicLong();
   private volatile boolean closed;
 
   RelayedMessageLog(MessageLog log, Time time, List<String> nodes) {
     this.log = log;
     this.time = time;
     this.nodes = nodes;
-    log.began(time.nanos(), WallClock.now());
+    log.logStart(time.nanos(), WallClock.now());
   }
 
   /**
-   * @param source index of the sending node; negative for others than nodes
+   * Logs a sent message.
+   *
+   * @param source index of the sending node; negative if the sender is not a node
    * @param message empty if it cannot be read
-   * @return its id, or {@link #NONE}
+   * @return its id, or {@link #NOT_LOGGED}
    */
-  long sent(int source, int target, Optional<ObjectNode> message) {
-    if (closed || message.isEmpty() || source < 0 || target < 0 || ids.get() >= MESSAGES_MAX) {
-      return NONE;
+  long logSend(int source, int target, Optional<ObjectNode> message) {
+    if (closed || message.isEmpty() || source < 0 || target < 0 || nextId.get() >= MESSAGES_MAX) {
+      return NOT_LOGGED;
     }
-    long id = ids.getAndIncrement();
-    log.sent(id, time.nanos(), nodes.get(source), nodes.get(target), message.get());
+    long id = nextId.getAndIncrement();
+    log.logSend(id, time.nanos(), nodes.get(source), nodes.get(target), message.get());
     return id;
   }
 
   /**
-   * @param event {@code arrived}, or why it was lost
+   * Logs the arrival or loss of a message.
+   *
+   * @param event {@code arrived}, or why the message was lost
    */
-  void ended(long id, int source, int target, String event) {
-    if (!closed && id != NONE) {
-      log.ended(id, time.nanos(), event, nodes.get(source), nodes.get(target));
+  void logOutcome(long id, int source, int target, String event) {
+    if (!closed && id != NOT_LOGGED) {
+      log.logOutcome(id, time.nanos(), event, nodes.get(source), nodes.get(target));
     }
   }
 

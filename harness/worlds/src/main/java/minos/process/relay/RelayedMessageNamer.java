@@ -9,16 +9,16 @@ import java.util.regex.Pattern;
 
 /**
  * Names the messages in one direction of a connection between servers, if they are text: HTTP,
- * JSON, the protocol of Redis, or words. Nobody can read binary ones.
+ * JSON, the Redis protocol, or plain words. Binary messages are unreadable and get no name.
  */
 final class RelayedMessageNamer {
   private static final int TEXT_MAX = 300;
-  private static final int LOOKED_AT = 64;
+  private static final int BINARY_CHECK_BYTES = 64;
 
   /**
    * The maximum number of bytes before the text of a message; many protocols send its length there.
    */
-  private static final int LENGTH_BYTES_MAX = 8;
+  private static final int MAX_PREFIX_BYTES = 8;
 
   private static final Pattern REQUEST =
       Pattern.compile("^([A-Z]{3,7}) (?:https?://[^/ ]+)?([^ ?]{1,60})\\S* HTTP/1\\.[01]\\r");
@@ -36,16 +36,16 @@ final class RelayedMessageNamer {
   /**
    * Describes the message that begins with these bytes.
    *
-   * @return with {@code type}, {@code text} and {@code bytes}; empty if they are binary, or
-   *     continue an earlier message
+   * @return an object with {@code type}, {@code text} and {@code bytes}; empty if the bytes are
+   *     binary, or continue an earlier message
    */
-  Optional<ObjectNode> of(byte[] bytes, int count) {
+  Optional<ObjectNode> describe(byte[] bytes, int count) {
     int start = 0;
-    while (start < Math.min(count, LENGTH_BYTES_MAX) && bytes[start] != '{') {
+    while (start < Math.min(count, MAX_PREFIX_BYTES) && bytes[start] != '{') {
       start++;
     }
     start = start < count && bytes[start] == '{' ? start : 0;
-    for (int i = start; i < Math.min(count, start + LOOKED_AT); i++) {
+    for (int i = start; i < Math.min(count, start + BINARY_CHECK_BYTES); i++) {
       if (bytes[i] < ' ' && bytes[i] != '\n' && bytes[i] != '\r' && bytes[i] != '\t') {
         return Optional.empty();
       }

@@ -44,7 +44,7 @@ import minos.time.Time;
 
 /** Ordinary servers on this machine, with a relay between them. */
 public final class RelayedServers implements Servers {
-  private static final int RUNS = 250;
+  private static final int OCTET_VALUES = 250;
   private static final int PORT_TRIES = 100;
 
   /**
@@ -53,7 +53,7 @@ public final class RelayedServers implements Servers {
    */
   private static final AtomicInteger CLUSTERS = new AtomicInteger();
 
-  private final Map<String, ServerLocation> sites = new LinkedHashMap<>();
+  private final Map<String, ServerLocation> locationsByNode = new LinkedHashMap<>();
   private final Setup setup;
   private final ClusterPrograms programs;
   private final TcpRelay relay;
@@ -65,10 +65,11 @@ public final class RelayedServers implements Servers {
   private final boolean usesLinks;
 
   /** Number among the clusters of this process. */
-  private final int number = CLUSTERS.getAndIncrement() % RUNS;
+  private final int clusterNumber = CLUSTERS.getAndIncrement() % OCTET_VALUES;
 
   /** How much longer than usual a start may take on this machine. */
-  private final Duration delay = MachineLoad.here().map(MachineLoad::delay).orElse(Duration.ZERO);
+  private final Duration extraStartTime =
+      MachineLoad.local().map(MachineLoad::extraStartTime).orElse(Duration.ZERO);
 
   private RelayedServers(
       Setup setup,
@@ -80,7 +81,7 @@ public final class RelayedServers implements Servers {
     this.setup = setup;
     this.time = time;
     for (String node : setup.nodes()) {
-      sites.put(node, site(node, folder, plans.apply(node).ports()));
+      locationsByNode.put(node, allocateLocation(node, folder, plans.apply(node).ports()));
     }
     this.plans = plans;
     this.usesLinks = setup.nodes().stream().map(plans).anyMatch(ServerPlan::usesLinks);
@@ -108,10 +109,11 @@ public final class RelayedServers implements Servers {
 
     @Override
     public RunningProgram launch(String node, ProtocolViolations violations) throws IOException {
-      ServerLocation site = Objects.requireNonNull(sites.get(node));
+      ServerLocation location = Objects.requireNonNull(locationsByNode.get(node));
       return new ServerProgram(
-          site,
-          supervisors.around(node, plans.apply(node).launch().prepare(site, locations())),
+          location,
+          supervisors.prepareLaunch(
+              node, plans.apply(node).launch().prepare(location, locations())),
           startLimit(node),
           time,
           output,
@@ -120,19 +122,19 @@ public final class RelayedServers implements Servers {
 
     @Override
     public Optional<ProcessSupervisor> supervisor(String node) {
-      return supervisors.ofFiles(node);
+      return supervisors.fileSupervisor(node);
     }
 
     @Override
     public StoredFiles files(String node) throws FaultNotInjected {
-      ServerLocation site = Objects.requireNonNull(sites.get(node));
+      ServerLocation location = Objects.requireNonNull(locationsByNode.get(node));
       supervisor(node).ifPresent(ProcessSupervisor::expectForeignChanges);
-      return new VolumeFiles(site.data(), plans.apply(node).layout().apply(site));
+      return new VolumeFiles(location.data(), plans.apply(node).layout().apply(location));
     }
 
     @Override
     public Duration startLimit(String node) {
-      return plans.apply(node).startLimit().plus(delay);
+      return plans.apply(node).startLimit().plus(extraStartTime);
     }
 
     @Override
@@ -141,38 +143,44 @@ public final class RelayedServers implements Servers {
     }
   }
 
-  private ServerLocation site(String node, Path folder, List<ServerPort> ports) throws IOException {
-    int place = setup.nodes().indexOf(node) + 1;
-    Map<String, Integer> own = numbers(place, ports);
+  private ServerLocation allocateLocation(String node, Path folder, List<ServerPort> ports)
+      throws IOException {
+    int nodeNumber = setup.nodes().indexOf(node) + 1;
+    Map<String, Integer> portNumbers = choosePorts(nodeNumber, ports);
     Map<String, Integer> links = new LinkedHashMap<>();
     for (ServerPort port : ports) {
       links.put(port.name(), FreePorts.find());
     }
     // Only Linux offers all addresses of 127.0.0.0/8 without configuration.
-    long run = 1 + ProcessHandle.current().pid() % RUNS;
+    long processOctet = 1 + ProcessHandle.current().pid() % OCTET_VALUES;
     String address =
-        ProcFolder.exists() ? "127." + number + "." + run + "." + place : ServerLocation.LOCALHOST;
+        ProcFolder.exists()
+            ? "127." + clusterNumber + "." + processOctet + "." + nodeNumber
+            : ServerLocation.LOCALHOST;
     Path data = Files.createDirectory(folder.resolve(node + ".data"));
     Set<String> optional =
         ports.stream()
             .filter(ServerPort::optional)
             .map(ServerPort::name)
             .collect(Collectors.toSet());
-    return new ServerLocation(node, place, address, data, own, links, optional);
+    return new ServerLocation(node, nodeNumber, address, data, portNumbers, links, optional);
   }
 
-  /** Chooses again as long as a port that follows from a chosen one is taken. */
-  private static Map<String, Integer> numbers(int node, List<ServerPort> ports) throws IOException {
+  /**
+   * Chooses a server's port numbers, and retries while a port derived from another port is in use.
+   */
+  private static Map<String, Integer> choosePorts(int node, List<ServerPort> ports)
+      throws IOException {
     for (int tries = 0; tries < PORT_TRIES; tries++) {
-      Map<String, Integer> own = new LinkedHashMap<>();
+      Map<String, Integer> portNumbers = new LinkedHashMap<>();
       boolean areFree = true;
       for (ServerPort port : ports) {
-        OptionalInt given = port.numberAt(node, own);
-        areFree &= !own.containsKey(port.base()) || FreePorts.reserve(given.orElseThrow());
-        own.put(port.name(), given.isPresent() ? given.getAsInt() : FreePorts.find());
+        OptionalInt given = port.numberAt(node, portNumbers);
+        areFree &= !portNumbers.containsKey(port.base()) || FreePorts.reserve(given.orElseThrow());
+        portNumbers.put(port.name(), given.isPresent() ? given.getAsInt() : FreePorts.find());
       }
       if (areFree) {
-        return own;
+        return portNumbers;
       }
     }
     throw new IOException("a port that follows from another is taken, or is no port number");
@@ -188,14 +196,14 @@ public final class RelayedServers implements Servers {
   /**
    * Allocates ports and folders, and opens the relay; starts no server.
    *
-   * @param plans by node
+   * @param plans returns the plan of a node
    */
   public static RelayedServers create(
       Setup setup, Supervision supervision, Time time, Function<String, ServerPlan> plans)
       throws ClusterFailed {
     RelayedServers servers;
     try {
-      servers = new RelayedServers(setup, supervision, ClusterPrograms.folder(), time, plans);
+      servers = new RelayedServers(setup, supervision, ClusterPrograms.createFolder(), time, plans);
     } catch (IOException e) {
       throw new ClusterFailed(
           "cannot allocate ports or folders for the servers: " + e.getMessage(), e);
@@ -209,7 +217,7 @@ public final class RelayedServers implements Servers {
     }
   }
 
-  /** Returns when they accept connections. */
+  /** Returns when the servers accept connections. */
   @Override
   public void start(List<String> nodes, StartProgress progress) throws ClusterFailed {
     programs.start(nodes);
@@ -221,7 +229,7 @@ public final class RelayedServers implements Servers {
   }
 
   public List<ServerLocation> locations() {
-    return List.copyOf(sites.values());
+    return List.copyOf(locationsByNode.values());
   }
 
   @Override
@@ -235,9 +243,11 @@ public final class RelayedServers implements Servers {
   }
 
   private void openLinks() throws IOException {
-    for (ServerLocation site : sites.values()) {
-      for (Map.Entry<String, Integer> link : site.links().entrySet()) {
-        relay.ports().openLink(link.getValue(), site, site.ports().getOrDefault(link.getKey(), 0));
+    for (ServerLocation location : locationsByNode.values()) {
+      for (Map.Entry<String, Integer> link : location.links().entrySet()) {
+        relay
+            .ports()
+            .openLink(link.getValue(), location, location.ports().getOrDefault(link.getKey(), 0));
       }
     }
     if (usesLinks) {
@@ -250,7 +260,7 @@ public final class RelayedServers implements Servers {
     String address = target.getAddress().getHostAddress();
     boolean isLocalhost =
         address.equals(ServerLocation.LOCALHOST) && !caller.ports().containsValue(target.getPort());
-    for (ServerLocation server : sites.values()) {
+    for (ServerLocation server : locationsByNode.values()) {
       if (server.links().containsValue(target.getPort())) {
         relay.ports().updateLinks(server.node());
       } else if (!usesLinks
@@ -278,9 +288,7 @@ public final class RelayedServers implements Servers {
     }
   }
 
-  /**
-   * What a store has written to set itself up is not at stake, as if an operator had called sync.
-   */
+  /** Marks everything written during setup as durable, as if an operator had called sync. */
   @Override
   public void ready(Predicate<String> restarts) {
     supervisors.syncAll();
@@ -288,10 +296,10 @@ public final class RelayedServers implements Servers {
 
   @Override
   public Map<Capability, String> lacks() {
-    return supervisors.lacks();
+    return supervisors.unavailableReasons();
   }
 
-  /** The supervision with which a failed start may succeed; empty if it would fail with any. */
+  /** The supervision mode with which to retry a failed start; empty if no mode would help. */
   public Optional<Supervision> fallback(ClusterFailed failure) {
     return supervisors.fallback(failure);
   }
@@ -304,22 +312,26 @@ public final class RelayedServers implements Servers {
   @Override
   public Map<String, String> description() {
     String addresses =
-        sites.values().stream()
-            .map(site ->
-                site.node() + "=" + site.reachedAt(site.ports().keySet()) + " " + site.ports())
+        locationsByNode.values().stream()
+            .map(location ->
+                location.node()
+                    + "="
+                    + location.addressFor(location.ports().keySet())
+                    + " "
+                    + location.ports())
             .collect(Collectors.joining(", "));
     Map<String, String> description = new TreeMap<>();
     description.put("program", String.join(" ", setup.deployment().program()));
     description.put("addresses", addresses);
 
     description.put("network", "relay of Minos between the servers");
-    MachineLoad.here().ifPresent(load -> description.put("machine", load.toString()));
+    MachineLoad.local().ifPresent(load -> description.put("machine", load.toString()));
     return description;
   }
 
   @Override
   public Optional<MachineLoad> load() {
-    return MachineLoad.here();
+    return MachineLoad.local();
   }
 
   @Override
@@ -334,8 +346,8 @@ public final class RelayedServers implements Servers {
 
   @Override
   public Map<String, Path> remains() {
-    Map<String, Path> all = new TreeMap<>(programs.cores());
-    sites.forEach((node, site) -> all.put(node, site.data()));
+    Map<String, Path> all = new TreeMap<>(programs.coreDumps());
+    locationsByNode.forEach((node, location) -> all.put(node, location.data()));
     return all;
   }
 
@@ -350,15 +362,15 @@ public final class RelayedServers implements Servers {
     Files.createDirectories(target);
     log.copyTo(target);
     programs.copyOutput(target);
-    for (ServerLocation site : sites.values()) {
+    for (ServerLocation location : locationsByNode.values()) {
       ServerLogCollector.copy(
-          plans.apply(site.node()).logs().apply(site), target.resolve(site.node()));
+          plans.apply(location.node()).logs().apply(location), target.resolve(location.node()));
     }
   }
 
   @Override
   public void close() {
-    programs.end();
+    programs.killAll();
     supervisors.close();
     relay.close();
     messages.close();

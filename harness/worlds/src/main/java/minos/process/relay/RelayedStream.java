@@ -17,7 +17,7 @@ final class RelayedStream {
   private static final int CHUNK_BYTES = 1 << 14;
 
   /** The maximum number of bytes in transit; when it is reached, the sender has to wait. */
-  private static final int ROOM_BYTES = 1 << 22;
+  private static final int CAPACITY_BYTES = 1 << 22;
 
   /** How long a reset waits for earlier data, which its receiver may never read. */
   private static final long DRAIN_SECONDS = 5;
@@ -27,21 +27,24 @@ final class RelayedStream {
   private final End from;
   private final End to;
   private final RelayedMessageLog log;
-  private final RelayedMessageNamer names = new RelayedMessageNamer();
-  private final DelayQueue<DelayedChunk> underWay = new DelayQueue<>();
-  private final Semaphore room = new Semaphore(ROOM_BYTES);
+  private final RelayedMessageNamer namer = new RelayedMessageNamer();
+  private final DelayQueue<DelayedChunk> inTransit = new DelayQueue<>();
+  private final Semaphore capacity = new Semaphore(CAPACITY_BYTES);
 
   /** One end of a connection, and the index of the node there. */
   static final class End {
     private final Socket socket;
     private final int node;
 
-    /** Opens when nothing more from this end will be delivered. */
+    /** Counted down when nothing more from this end will be delivered. */
     private final CountDownLatch drained = new CountDownLatch(1);
 
     private volatile boolean hasSentEnd;
 
-    /** The kernel reports a reset once; if a write gets it, reads see an orderly end. */
+    /**
+     * The kernel reports a reset only once; if a write gets the error, reads see a normal end of
+     * stream.
+     */
     private volatile boolean hasSentReset;
 
     End(Socket socket, int node) {
@@ -61,20 +64,21 @@ final class RelayedStream {
   /**
    * A part of the stream; empty for its end.
    *
-   * @param message the id of the message that begins with this part, see {@link RelayedMessageLog}
-   * @param broken whether the stream ended with a reset
+   * @param messageId the id of the message that begins with this part, see {@link
+   *     RelayedMessageLog}
+   * @param isReset whether the stream ended with a reset
    */
   @SuppressWarnings("ArrayRecordComponent") // compared only by its time
-  private record DelayedChunk(Time time, long due, byte[] bytes, boolean broken, long message)
-      implements Delayed {
+  private record DelayedChunk(
+      Time time, long dueNanos, byte[] bytes, boolean isReset, long messageId) implements Delayed {
     @Override
     public long getDelay(TimeUnit unit) {
-      return unit.convert(due - time.nanos(), TimeUnit.NANOSECONDS);
+      return unit.convert(dueNanos - time.nanos(), TimeUnit.NANOSECONDS);
     }
 
     @Override
     public int compareTo(Delayed other) {
-      return Long.compare(due, ((DelayedChunk) other).due);
+      return Long.compare(dueNanos, ((DelayedChunk) other).dueNanos);
     }
   }
 
@@ -90,54 +94,54 @@ final class RelayedStream {
 
   private void read() {
     byte[] buffer = new byte[CHUNK_BYTES];
-    long due = 0;
+    long dueNanos = 0;
     try {
       InputStream in = from.socket.getInputStream();
       for (int count = in.read(buffer); count >= 0; count = in.read(buffer)) {
         relay.beforeForwarding(from.node, false);
-        long message = log.sent(from.node, to.node, names.of(buffer, count));
-        TcpRelay.Fate fate = relay.travel(from.node, to.node, count);
-        if (fate instanceof TcpRelay.Fate.Lost) {
-          log.ended(message, from.node, to.node, "lost");
+        long messageId = log.logSend(from.node, to.node, namer.describe(buffer, count));
+        TcpRelay.Delivery delivery = relay.drawDelivery(from.node, to.node, count);
+        if (delivery instanceof TcpRelay.Delivery.Lost) {
+          log.logOutcome(messageId, from.node, to.node, "lost");
           from.drained.countDown();
-          swallow(in, buffer);
+          discardRest(in, buffer);
           return;
         }
-        long delay = fate instanceof TcpRelay.Fate.Delayed(long nanos) ? nanos : 0;
-        due = Math.max(due + 1, time.nanos() + delay);
+        long delay = delivery instanceof TcpRelay.Delivery.Delayed(long nanos) ? nanos : 0;
+        dueNanos = Math.max(dueNanos + 1, time.nanos() + delay);
         DelayedChunk chunk =
-            new DelayedChunk(time, due, Arrays.copyOf(buffer, count), false, message);
-        if (fate instanceof TcpRelay.Fate.Held(CountDownLatch release)) {
+            new DelayedChunk(time, dueNanos, Arrays.copyOf(buffer, count), false, messageId);
+        if (delivery instanceof TcpRelay.Delivery.Held(CountDownLatch release)) {
           release.await();
         }
         // Handing every message to the other thread would double the cost of the relay.
-        if (delay == 0 && room.availablePermits() == ROOM_BYTES) {
-          if (!deliver(chunk, fate instanceof TcpRelay.Fate.Held)) {
-            underWay.add(end(due, true));
+        if (delay == 0 && capacity.availablePermits() == CAPACITY_BYTES) {
+          if (!deliver(chunk, delivery instanceof TcpRelay.Delivery.Held)) {
+            inTransit.add(endOfStream(dueNanos, true));
             return;
           }
         } else {
-          room.acquire(count);
-          underWay.add(chunk);
+          capacity.acquire(count);
+          inTransit.add(chunk);
         }
       }
       from.hasSentEnd = true;
-      underWay.add(end(due, false));
+      inTransit.add(endOfStream(dueNanos, false));
     } catch (IOException e) {
-      underWay.add(end(due, true));
+      inTransit.add(endOfStream(dueNanos, true));
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }
   }
 
-  private DelayedChunk end(long due, boolean broken) {
+  private DelayedChunk endOfStream(long dueNanos, boolean isReset) {
     relay.beforeForwarding(from.node, true);
-    long next = Math.max(due + 1, time.nanos());
-    return new DelayedChunk(time, next, new byte[0], broken, RelayedMessageLog.NONE);
+    long next = Math.max(dueNanos + 1, time.nanos());
+    return new DelayedChunk(time, next, new byte[0], isReset, RelayedMessageLog.NOT_LOGGED);
   }
 
   /** Discards the rest of the stream; the receiver does not even notice its end. */
-  private static void swallow(InputStream in, byte[] buffer) {
+  private static void discardRest(InputStream in, byte[] buffer) {
     try {
       while (in.read(buffer) >= 0) {}
     } catch (IOException e) {
@@ -147,7 +151,7 @@ final class RelayedStream {
 
   private void write() {
     try {
-      for (DelayedChunk next = underWay.take(); !next.broken; next = underWay.take()) {
+      for (DelayedChunk next = inTransit.take(); !next.isReset; next = inTransit.take()) {
         if (next.bytes.length == 0) {
           if (!from.hasSentReset && relay.awaitPassage(from.node, to.node)) {
             finish();
@@ -159,7 +163,7 @@ final class RelayedStream {
         if (!deliver(next, false)) {
           break;
         }
-        room.release(next.bytes.length);
+        capacity.release(next.bytes.length);
       }
       relay.awaitPassage(from.node, to.node); // not even a reset passes a partition
     } catch (IOException e) {
@@ -168,20 +172,20 @@ final class RelayedStream {
       Thread.currentThread().interrupt();
     }
     from.drained.countDown();
-    room.release(ROOM_BYTES); // the reading thread may wait for it
+    capacity.release(CAPACITY_BYTES); // the reading thread may be waiting for capacity
     reset(from.socket);
     reset(to.socket);
     relay.close(from.socket, to.socket);
   }
 
   /**
-   * Returns false if the connection must be reset.
+   * Delivers a chunk, and returns false if the connection must be reset.
    *
-   * @param hasPassed whether the chunk was beyond the place of a partition before that began
+   * @param hasPassed whether the chunk had already crossed the link before a partition began
    */
   private boolean deliver(DelayedChunk chunk, boolean hasPassed) throws InterruptedException {
     boolean passes = hasPassed || relay.awaitPassage(from.node, to.node);
-    log.ended(chunk.message, from.node, to.node, passes ? "arrived" : "cut");
+    log.logOutcome(chunk.messageId, from.node, to.node, passes ? "arrived" : "cut");
     if (passes && !send(chunk.bytes)) {
       // The reset must not overtake what the receiver has sent before it closed the connection.
       from.drained.countDown();
@@ -195,7 +199,7 @@ final class RelayedStream {
   private boolean send(byte[] bytes) {
     try {
       to.socket.getOutputStream().write(bytes);
-      // Only the answer to data tells a closed connection from a half-closed one.
+      // Only the peer's reaction to data distinguishes a closed connection from a half-closed one.
       return !(to.hasSentEnd && SocketDiagnostics.isDisconnected(to.socket));
     } catch (IOException e) {
       to.hasSentReset = String.valueOf(e.getMessage()).contains("reset");

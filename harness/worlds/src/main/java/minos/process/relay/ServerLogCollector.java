@@ -24,9 +24,7 @@ final class ServerLogCollector extends SimpleFileVisitor<Path> {
     this.target = target;
   }
 
-  /**
-   * @param target folder for them
-   */
+  /** Copies the files that match the patterns to the target folder. */
   static void copy(List<FileGlob> patterns, Path target) throws IOException {
     for (FileGlob pattern : patterns) {
       Files.walkFileTree(pattern.root(), new ServerLogCollector(pattern, target));
@@ -36,7 +34,7 @@ final class ServerLogCollector extends SimpleFileVisitor<Path> {
   @Override
   public FileVisitResult visitFile(Path file, BasicFileAttributes attributes) throws IOException {
     if (pattern.matches(file) && Files.isRegularFile(file)) {
-      Path copy = target.resolve(pattern.collected(file));
+      Path copy = target.resolve(pattern.relativeCopyPath(file));
       Files.createDirectories(copy.getParent());
       try {
         Files.copy(file, copy, StandardCopyOption.REPLACE_EXISTING);

@@ -14,11 +14,12 @@ import minos.local.LocalProgram;
 /**
  * How to run one server of a store as a process.
  *
- * @param logs the files that it writes itself
- * @param layout tells which files in its data folder are of which kind
- * @param startLimit for it to listen on its ports
+ * @param logs the log files that the server writes itself
+ * @param layout classifies the files in its data folder
+ * @param startLimit how long it may take to listen on its ports
  * @param restarts whether it is restarted if it exits, as a service manager would do
- * @param usesLinks whether servers know the ports of the relay; if not, they are connected to it
+ * @param usesLinks whether servers are configured with the relay's ports; otherwise their
+ *     connections are redirected to the relay
  */
 public record ServerPlan(
     List<ServerPort> ports,

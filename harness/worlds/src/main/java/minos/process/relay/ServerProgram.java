@@ -22,57 +22,61 @@ import minos.time.Time;
  * A running server that was not written for Minos; it counts as ready when it accepts connections.
  */
 final class ServerProgram implements RunningProgram {
-  private static final Duration CLOSE_LIMIT = Duration.ofSeconds(2);
+  private static final Duration PORT_CLOSE_TIMEOUT = Duration.ofSeconds(2);
 
-  private final ServerLocation site;
+  private final ServerLocation location;
   private final ProcessTree program;
   private final CompletableFuture<Boolean> ready = new CompletableFuture<>();
-  private final Set<String> atOwnAddress = ConcurrentHashMap.newKeySet();
-  private volatile List<String> silent = List.of();
+  private final Set<String> portsAtNodeAddress = ConcurrentHashMap.newKeySet();
+  private volatile List<String> closedPorts = List.of();
 
   /**
+   * Starts a server.
+   *
    * @param startLimit how long to wait until it listens
    * @param onListening runs before it counts as ready
    */
   ServerProgram(
-      ServerLocation site,
+      ServerLocation location,
       LocalProgram command,
       Duration startLimit,
       Time time,
       ProgramOutput outputFiles,
       Runnable onListening)
       throws IOException {
-    this.site = site;
-    this.program = ProcessTree.startServer(command, outputFiles, site.node());
+    this.location = location;
+    this.program = ProcessTree.startServer(command, outputFiles, location.node());
     time.offload(
-        () -> Polling.until(startLimit, () -> ready.isDone() || listens()),
+        () -> Polling.until(startLimit, () -> ready.isDone() || pollPorts()),
         listening -> {
           onListening.run();
-          ready.complete(silent.isEmpty());
+          ready.complete(closedPorts.isEmpty());
         });
   }
 
-  private boolean listens() {
-    silent = site.silentPorts();
-    if (silent.isEmpty()) {
-      ListeningPorts own = listening();
-      site.started(own);
-      site.ports()
+  private boolean pollPorts() {
+    closedPorts = location.silentPorts();
+    if (closedPorts.isEmpty()) {
+      ListeningPorts serverPorts = listeningPorts();
+      location.recordListeningPorts(serverPorts);
+      location
+          .ports()
           .forEach((name, port) -> {
-            if (own.accepts(site.address(), port)) {
-              atOwnAddress.add(name);
+            if (serverPorts.accepts(location.address(), port)) {
+              portsAtNodeAddress.add(name);
             }
           });
     }
-    return silent.isEmpty() || program.state().isGone();
+    return closedPorts.isEmpty() || program.state().isGone();
   }
 
   /**
    * Finds out on which ports the server listens; returns none if this machine does not show them.
    */
-  private ListeningPorts listening() {
+  private ListeningPorts listeningPorts() {
     try {
-      return new ConnectionOwners(() -> Map.of(site.node(), program.processes())).listening();
+      return new ConnectionOwners(() -> Map.of(location.node(), program.processes()))
+          .listeningPorts();
     } catch (IOException e) {
       return new ListeningPorts(new TreeMap<>());
     }
@@ -89,48 +93,50 @@ final class ServerProgram implements RunningProgram {
   }
 
   @Override
-  public String waitsFor() {
-    if (silent.isEmpty()) {
+  public String notReadyReason() {
+    if (closedPorts.isEmpty()) {
       return "it listened too late; raise 'start: {within: 20s}'";
     }
-    String elsewhere = listening().toString();
+    String elsewhere = listeningPorts().toString();
     return "it does not listen on port "
-        + String.join(", ", silent)
+        + String.join(", ", closedPorts)
         + (elsewhere.isEmpty() ? "" : ", but on " + elsewhere);
   }
 
   /**
-   * The port of a paused server still accepts connections, since the kernel does that; so there the
-   * proof is that the paused processes own the port.
+   * The kernel still accepts connections for a paused server, so a pause is proven by checking that
+   * the paused processes own the port.
    */
   @Override
-  public void requireSilent() throws FaultNotInjected {
+  public void requireNotServing() throws FaultNotInjected {
     boolean isGone = program.state().isGone();
     if (!isGone && !ConnectionOwners.isSupported()) {
       return;
     }
     // The descendants of a killed process may take a moment longer to end.
-    if (!Polling.until(isGone ? CLOSE_LIMIT : Duration.ZERO, () -> foreignPorts().isEmpty())) {
+    if (!Polling.until(
+        isGone ? PORT_CLOSE_TIMEOUT : Duration.ZERO, () -> foreignPorts().isEmpty())) {
       throw new FaultNotInjected(
           "%s: another process listens on port %s; 'command' must run the server itself, in the foreground"
-              .formatted(site.node(), foreignPorts().getFirst()));
+              .formatted(location.node(), foreignPorts().getFirst()));
     }
   }
 
   /** The ports of the node that accept connections although none of its processes listens there. */
   private List<String> foreignPorts() {
-    List<String> open = site.openPorts(atOwnAddress);
-    Set<Integer> own = open.isEmpty() ? Set.of() : listening().addresses().keySet();
-    return open.stream().filter(name -> !own.contains(site.ports().get(name))).toList();
+    List<String> open = location.openPorts(portsAtNodeAddress);
+    Set<Integer> serverPorts = open.isEmpty() ? Set.of() : listeningPorts().addresses().keySet();
+    return open.stream().filter(name -> !serverPorts.contains(location.ports().get(name))).toList();
   }
 
   @Override
   public boolean isKnownToServe() {
-    return site.ports().size() > site.optional().size() && ConnectionOwners.isSupported();
+    return location.ports().size() > location.optionalPorts().size()
+        && ConnectionOwners.isSupported();
   }
 
   @Override
-  public void end() {
+  public void releaseResources() {
     ready.complete(false);
   }
 }

@@ -31,8 +31,8 @@ import minos.local.ScriptInterpreter;
 
 /** The supervisors of a cluster's servers; none if its faults need none. */
 public final class ServerSupervisors implements AutoCloseable {
-  /** What plain processes have through their calls on files. */
-  public static final Set<Capability> OF_FILES =
+  /** The faults that are injected into plain processes at their file system calls. */
+  public static final Set<Capability> FILE_FAULTS =
       Set.of(
           Capability.POWER_LOSS,
           Capability.TORN_WRITES,
@@ -40,8 +40,8 @@ public final class ServerSupervisors implements AutoCloseable {
           Capability.DISK_SLOW,
           Capability.SYSTEM_CALLS);
 
-  /** What they have through the relay. */
-  public static final Set<Capability> OF_LINKS =
+  /** The faults that the relay injects. */
+  public static final Set<Capability> RELAY_FAULTS =
       Set.of(
           Capability.PARTITION,
           Capability.REJECT,
@@ -57,7 +57,7 @@ public final class ServerSupervisors implements AutoCloseable {
       Pattern.compile(
           "(?i)snap-confine|privilege|set-?uid|capabilit|not permitted|\\b(sudo|su|doas):");
 
-  private final Map<Capability, String> lacks = new EnumMap<>(Capability.class);
+  private final Map<Capability, String> unavailableReasons = new EnumMap<>(Capability.class);
   private final Map<String, ProcessSupervisor> byNode = new HashMap<>();
   private final boolean watchesFiles;
 
@@ -71,19 +71,19 @@ public final class ServerSupervisors implements AutoCloseable {
       throws IOException {
     this.watchesFiles =
         supervision != Supervision.NONE
-            && !Collections.disjoint(setup.needs(), OF_FILES)
+            && !Collections.disjoint(setup.needs(), FILE_FAULTS)
             && SupervisorProbe.here().filesObstacle().isEmpty();
     boolean usesLinks = servers.stream().anyMatch(server -> plans.apply(server.node()).usesLinks());
     boolean needsRelay =
         servers.size() > 1
-            && (!Collections.disjoint(setup.needs(), OF_LINKS)
+            && (!Collections.disjoint(setup.needs(), RELAY_FAULTS)
                 || setup.deployment().latency().isPresent());
-    // Links need no supervisor, but one that is there anyway updates them before each connection.
+    // Links need no supervisor, but if one runs anyway, it updates them before each connection.
     boolean redirects =
         supervision != Supervision.NONE
             && (usesLinks ? watchesFiles : needsRelay)
             && SupervisorProbe.here().connectObstacle().isEmpty();
-    addLacks(supervision, usesLinks);
+    markUnavailableFaults(supervision, usesLinks);
     CallKinds kinds = new CallKinds();
     for (ServerLocation server : watchesFiles || redirects ? servers : List.<ServerLocation>of()) {
       List<PathMatcher> logs =
@@ -91,7 +91,7 @@ public final class ServerSupervisors implements AutoCloseable {
       ProcessSupervisor.Watch watch =
           new ProcessSupervisor.Watch(
               watchesFiles ? calls(setup) : WatchedCalls.NONE,
-              PowerLossRule.in(setup.settings()),
+              PowerLossRule.fromSettings(setup.settings()),
               supervision == Supervision.WITH_ASYNCHRONOUS_IO,
               redirects ? Optional.of(target -> redirect.apply(server, target)) : Optional.empty(),
               file -> logs.stream().anyMatch(log -> log.matches(file)),
@@ -108,25 +108,25 @@ public final class ServerSupervisors implements AutoCloseable {
         : WatchedCalls.DATA_WRITES;
   }
 
-  private void addLacks(Supervision supervision, boolean usesLinks) {
+  private void markUnavailableFaults(Supervision supervision, boolean usesLinks) {
     if (supervision == Supervision.WITH_ASYNCHRONOUS_IO) {
       String why =
           "the servers did not start without io_uring or AIO, whose syncs Minos cannot see";
-      lacks.put(Capability.POWER_LOSS, why);
-      lacks.put(Capability.TORN_WRITES, why);
+      unavailableReasons.put(Capability.POWER_LOSS, why);
+      unavailableReasons.put(Capability.TORN_WRITES, why);
     } else if (supervision == Supervision.NONE) {
       String why =
           "the servers need a set-uid program, as snaps do, so only root can watch their system"
               + " calls";
-      OF_FILES.forEach(it -> lacks.put(it, why));
+      FILE_FAULTS.forEach(it -> unavailableReasons.put(it, why));
       if (!usesLinks) {
-        OF_LINKS.forEach(it -> lacks.put(it, why));
+        RELAY_FAULTS.forEach(it -> unavailableReasons.put(it, why));
       }
     }
   }
 
-  Map<Capability, String> lacks() {
-    return lacks;
+  Map<Capability, String> unavailableReasons() {
+    return unavailableReasons;
   }
 
   /** What to try after a failed start; empty if the supervisors cannot have caused the failure. */
@@ -142,14 +142,14 @@ public final class ServerSupervisors implements AutoCloseable {
         : Optional.empty();
   }
 
-  LocalProgram around(String node, LocalProgram program) throws IOException {
+  LocalProgram prepareLaunch(String node, LocalProgram program) throws IOException {
     ProcessSupervisor supervisor = byNode.get(node);
-    return supervisor == null || ScriptInterpreter.missing(program).isPresent()
+    return supervisor == null || ScriptInterpreter.describeMissing(program).isPresent()
         ? program
-        : supervisor.around(program);
+        : supervisor.prepareLaunch(program);
   }
 
-  Optional<ProcessSupervisor> ofFiles(String node) {
+  Optional<ProcessSupervisor> fileSupervisor(String node) {
     return Optional.ofNullable(byNode.get(node)).filter(any -> watchesFiles);
   }
 

@@ -32,17 +32,19 @@ final class SocketDiagnostics {
   private static final int REQUEST_BYTES = 72;
   private static final int ADDRESS_BYTES = 16;
   private static final int REPLY_BYTES = 512;
-  private static final int TYPE_AT = 4;
-  private static final int STATE_AT = 17;
-  private static final int INODE_AT = 84;
+  private static final int TYPE_OFFSET = 4;
+  private static final int STATE_OFFSET = 17;
+  private static final int INODE_OFFSET = 84;
   private static final byte TCP_LISTEN = 10;
   private static final InetSocketAddress NO_PEER = new InetSocketAddress("0.0.0.0", 0);
 
-  /** Empty if this kernel, or a filter of system calls, does not allow it. */
-  static final Optional<SocketDiagnostics> HERE =
+  /**
+   * The shared instance; empty if the kernel, or a system call filter, does not allow sock_diag.
+   */
+  static final Optional<SocketDiagnostics> INSTANCE =
       SocketTable.IPV4.exists() ? open() : Optional.empty();
 
-  private final CLibrary c;
+  private final CLibrary libc;
   private final int socket;
 
   /** The functions of the C library that Java does not have for this kind of socket. */
@@ -54,19 +56,19 @@ final class SocketDiagnostics {
     NativeLong recv(int socket, byte[] bytes, NativeLong length, int flags);
   }
 
-  private SocketDiagnostics(CLibrary c) {
-    this.c = c;
-    this.socket = c.socket(AF_NETLINK, SOCK_DGRAM_CLOEXEC, NETLINK_SOCK_DIAG);
+  private SocketDiagnostics(CLibrary libc) {
+    this.libc = libc;
+    this.socket = libc.socket(AF_NETLINK, SOCK_DGRAM_CLOEXEC, NETLINK_SOCK_DIAG);
   }
 
   private static Optional<SocketDiagnostics> open() {
     try (ServerSocket server = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
-        Socket own = new Socket(server.getInetAddress(), server.getLocalPort())) {
+        Socket connection = new Socket(server.getInetAddress(), server.getLocalPort())) {
       return Optional.of(new SocketDiagnostics(Native.load("c", CLibrary.class)))
           .filter(it ->
               it.inode(
-                      (InetSocketAddress) own.getLocalSocketAddress(),
-                      (InetSocketAddress) own.getRemoteSocketAddress())
+                      (InetSocketAddress) connection.getLocalSocketAddress(),
+                      (InetSocketAddress) connection.getRemoteSocketAddress())
                   .isPresent());
     } catch (IOException | LinkageError e) {
       return Optional.empty();
@@ -76,29 +78,31 @@ final class SocketDiagnostics {
   /** The inode of the socket with these IPv4 addresses; empty if no process has it open. */
   Optional<String> inode(InetSocketAddress local, InetSocketAddress remote) {
     return find(local, remote)
-        .map(reply -> reply.getInt(INODE_AT))
+        .map(reply -> reply.getInt(INODE_OFFSET))
         .filter(inode -> inode != 0)
         .map(Integer::toUnsignedString);
   }
 
   /**
-   * Whether a server is known not to listen on a port. Unlike a connection, it does not see this.
+   * Whether a server is known not to listen on a port. Unlike a test connection, this query is
+   * invisible to the server.
    */
-  static boolean isClosed(ServerLocation server, int port) {
-    return HERE.isPresent()
+  static boolean isPortClosed(ServerLocation server, int port) {
+    return INSTANCE.isPresent()
         && Stream.of(server.address(), ServerLocation.LOCALHOST)
             .allMatch(address ->
-                HERE.get().find(new InetSocketAddress(address, port), NO_PEER).isEmpty());
+                INSTANCE.get().find(new InetSocketAddress(address, port), NO_PEER).isEmpty());
   }
 
   /** Whether a connection is known to be gone, which Java shows only at the next write. */
-  static boolean isDisconnected(Socket own) {
-    return HERE.isPresent()
-        && HERE.get()
+  static boolean isDisconnected(Socket connection) {
+    return INSTANCE.isPresent()
+        && INSTANCE
+            .get()
             .find(
-                (InetSocketAddress) own.getLocalSocketAddress(),
-                (InetSocketAddress) own.getRemoteSocketAddress())
-            .filter(reply -> reply.get(STATE_AT) != TCP_LISTEN)
+                (InetSocketAddress) connection.getLocalSocketAddress(),
+                (InetSocketAddress) connection.getRemoteSocketAddress())
+            .filter(reply -> reply.get(STATE_OFFSET) != TCP_LISTEN)
             .isEmpty();
   }
 
@@ -118,11 +122,12 @@ final class SocketDiagnostics {
     ByteBuffer reply = ByteBuffer.allocate(REPLY_BYTES).order(ByteOrder.nativeOrder());
     // The kernel has answered when the call to send returns.
     boolean isFound =
-        c.send(socket, request.array(), new NativeLong(REQUEST_BYTES), 0).intValue()
+        libc.send(socket, request.array(), new NativeLong(REQUEST_BYTES), 0).intValue()
                 == REQUEST_BYTES
-            && c.recv(socket, reply.array(), new NativeLong(REPLY_BYTES), MSG_DONTWAIT).intValue()
-                > INODE_AT
-            && reply.getShort(TYPE_AT) == SOCK_DIAG_BY_FAMILY;
+            && libc.recv(socket, reply.array(), new NativeLong(REPLY_BYTES), MSG_DONTWAIT)
+                    .intValue()
+                > INODE_OFFSET
+            && reply.getShort(TYPE_OFFSET) == SOCK_DIAG_BY_FAMILY;
     return isFound ? Optional.of(reply) : Optional.empty();
   }
 }

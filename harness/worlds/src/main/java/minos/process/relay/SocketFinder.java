@@ -11,40 +11,40 @@ import java.util.function.Predicate;
 import minos.process.relay.SocketTable.End;
 
 /**
- * Finds sockets in the kernel's tables, which are slow to read. Searches that begin while a table
- * is being read share the next reading, also those that find nothing. Otherwise callers that have
- * given up would make later ones wait until they give up, too.
+ * Finds sockets in the kernel's tables, which are slow to read. All searches that start while a
+ * table is being read share the next snapshot, even if they find nothing. Otherwise searches for
+ * abandoned connections would delay later connections until those time out, too.
  */
 final class SocketFinder {
   private final TableReader reader;
   private final ReentrantLock lock = new ReentrantLock();
-  private final AtomicLong readings = new AtomicLong();
+  private final AtomicLong snapshotCount = new AtomicLong();
 
   /** Guarded by the lock. */
-  private final Map<SocketTable, Reading> latest = new EnumMap<>(SocketTable.class);
+  private final Map<SocketTable, TableSnapshot> latest = new EnumMap<>(SocketTable.class);
 
-  /** Guarded by the lock: the table that had the last socket. */
-  private SocketTable usual = SocketTable.IPV4;
+  /** Guarded by the lock: the table in which the last socket was found. */
+  private SocketTable preferredTable = SocketTable.IPV4;
 
   /** Reads the open sockets of a table. */
   interface TableReader {
     List<End> read(SocketTable table) throws IOException;
   }
 
-  private record Reading(long number, List<End> ends) {}
+  private record TableSnapshot(long number, List<End> ends) {}
 
   SocketFinder(TableReader reader) {
     this.reader = reader;
   }
 
   Optional<End> find(Predicate<End> wanted) throws IOException {
-    long before = readings.get();
+    long before = snapshotCount.get();
     lock.lock();
     try {
-      for (SocketTable table : List.of(usual, usual.other())) {
+      for (SocketTable table : List.of(preferredTable, preferredTable.other())) {
         Optional<End> found = readAfter(before, table).stream().filter(wanted).findFirst();
         if (found.isPresent()) {
-          usual = table;
+          preferredTable = table;
           return found;
         }
       }
@@ -54,13 +54,16 @@ final class SocketFinder {
     }
   }
 
-  /** An earlier reading may have an earlier connection between the same ports. */
+  /**
+   * Returns a snapshot taken after the search started; an older snapshot may list an earlier
+   * connection between the same ports.
+   */
   private List<End> readAfter(long before, SocketTable table) throws IOException {
-    Reading known = latest.get(table);
-    if (known == null || known.number() <= before) {
-      known = new Reading(readings.incrementAndGet(), reader.read(table));
-      latest.put(table, known);
+    TableSnapshot cached = latest.get(table);
+    if (cached == null || cached.number() <= before) {
+      cached = new TableSnapshot(snapshotCount.incrementAndGet(), reader.read(table));
+      latest.put(table, cached);
     }
-    return known.ends();
+    return cached.ends();
   }
 }

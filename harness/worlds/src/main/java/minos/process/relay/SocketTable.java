@@ -13,23 +13,21 @@ import java.util.stream.Stream;
 import minos.local.ProcFolder;
 
 /**
- * Linux's tables of TCP sockets. The kernel takes about 10 ms to print one, however short it is.
- * Without /proc, the first has all that lsof lists.
+ * Linux's tables of TCP sockets. The kernel takes about 10 ms to print a table, however short it
+ * is. Without /proc, {@link #IPV4} contains all sockets that lsof lists.
  */
 enum SocketTable {
   IPV4("net/tcp"),
   IPV6("net/tcp6");
 
   private static final Pattern BLANKS = Pattern.compile(" +");
-  private static final int LOCAL = 1;
-  private static final int REMOTE = 2;
-  private static final int STATE = 3;
-  private static final int INODE = 9;
+  private static final int LOCAL_COLUMN = 1;
+  private static final int REMOTE_COLUMN = 2;
+  private static final int STATE_COLUMN = 3;
+  private static final int INODE_COLUMN = 9;
 
-  /**
-   * The length of the end of an address, which is the same in both tables: four bytes and a port.
-   */
-  private static final int TAIL = "0100007F:0050".length();
+  /** The length of the address suffix that is the same in both tables: four bytes and a port. */
+  private static final int ADDRESS_TAIL_LENGTH = "0100007F:0050".length();
 
   /** The state of most lines, which are not worth splitting. */
   private static final String TIME_WAIT = " 06 ";
@@ -59,8 +57,8 @@ enum SocketTable {
     }
 
     /**
-     * Converts the local address from the form of the kernel, which writes 127.0.0.1 as 0100007F.
-     * Of an IPv6 address only the end is known.
+     * Converts the local address from the kernel's format, in which 127.0.0.1 is 0100007F. Only the
+     * last four bytes of an IPv6 address are known.
      */
     String address() {
       byte[] reversed = HexFormat.of().parseHex(local, 0, local.indexOf(':'));
@@ -90,14 +88,20 @@ enum SocketTable {
           .takeWhile(wanted)
           .filter(line -> !line.contains(TIME_WAIT))
           .map(line -> BLANKS.split(line.strip()))
-          .filter(words -> words.length > INODE && !words[INODE].equals("0"))
-          .map(
-              words -> new End(tail(words[LOCAL]), tail(words[REMOTE]), words[STATE], words[INODE]))
+          .filter(columns -> columns.length > INODE_COLUMN && !columns[INODE_COLUMN].equals("0"))
+          .map(columns ->
+              new End(
+                  tail(columns[LOCAL_COLUMN]),
+                  tail(columns[REMOTE_COLUMN]),
+                  columns[STATE_COLUMN],
+                  columns[INODE_COLUMN]))
           .toList();
     }
   }
 
-  /** The kernel prints these first, so the rest need not be read. */
+  /**
+   * Reads the listening sockets. The kernel prints them first, so the rest of the table is skipped.
+   */
   static List<End> readListening() throws IOException {
     if (!IPV4.exists()) {
       return IPV4.read().stream().filter(end -> end.state().equals(LISTEN)).toList();
@@ -112,7 +116,7 @@ enum SocketTable {
   }
 
   private static String tail(String address) {
-    return address.substring(Math.max(0, address.length() - TAIL));
+    return address.substring(Math.max(0, address.length() - ADDRESS_TAIL_LENGTH));
   }
 
   SocketTable other() {

@@ -44,15 +44,16 @@ final class TcpRelay implements Network, AutoCloseable {
   /** How long Linux tries to connect to a server whose backlog is full. */
   private static final long CONNECT_NANOS = 127_000_000_000L;
 
-  private static final long LOOK_AGAIN_MILLIS = 50;
-  private static final Duration FIRST_CALL_LIMIT = Duration.ofSeconds(2);
+  private static final long RECHECK_MILLIS = 50;
+  private static final Duration FIRST_CONNECTION_TIMEOUT = Duration.ofSeconds(2);
 
   /**
-   * How long it counts that no connection bypasses the relay; faults may come many times a second.
+   * How long a successful check that no connection bypasses the relay stays valid; faults may come
+   * many times a second.
    */
-  private static final long RELAYED_NANOS = 5_000_000_000L;
+  private static final long BYPASS_CHECK_INTERVAL_NANOS = 5_000_000_000L;
 
-  private static final DelayDistribution RESEND =
+  private static final DelayDistribution RETRANSMIT_DELAY =
       new DelayDistribution(200_000_000, 400_000_000, 0, 400_000_000);
 
   private final Time time;
@@ -62,22 +63,22 @@ final class TcpRelay implements Network, AutoCloseable {
   private final ConnectionOwners connections;
   private final RelayedMessageLog log;
   private final RelayPorts ports = new RelayPorts(this::connect);
-  private final Set<AutoCloseable> open = ConcurrentHashMap.newKeySet();
+  private final Set<AutoCloseable> openSockets = ConcurrentHashMap.newKeySet();
 
   /** Number of connections between nodes so far. */
-  private final AtomicLong carried = new AtomicLong();
+  private final AtomicLong peerConnectionCount = new AtomicLong();
 
-  private volatile long isRelayedUntil;
-  private volatile boolean cuts;
-  private volatile boolean disturbs;
+  private volatile long nextBypassCheckNanos;
+  private volatile boolean isPartitioned;
+  private volatile boolean hasPacketFault;
 
   /** Guards all fields below. */
   private final ReentrantLock lock = new ReentrantLock();
 
   private final Condition changed = lock.newCondition();
   private final FaultyLinks links;
-  private final Map<String, SplittableRandom> chances = new HashMap<>();
-  private Optional<Trouble> trouble = Optional.empty();
+  private final Map<String, SplittableRandom> randomByLink = new HashMap<>();
+  private Optional<Trouble> packetFault = Optional.empty();
   private CountDownLatch release = new CountDownLatch(1);
   private boolean discards;
   private volatile boolean closed;
@@ -95,17 +96,18 @@ final class TcpRelay implements Network, AutoCloseable {
     this.latency = latency;
     this.seed = seed;
     this.connections = connections;
-    this.links = new FaultyLinks(nodes, () -> RESEND, time::nanos, "Minos' relay between them");
+    this.links =
+        new FaultyLinks(nodes, () -> RETRANSMIT_DELAY, time::nanos, "Minos' relay between them");
   }
 
   RelayPorts ports() {
     return ports;
   }
 
-  /** Returns the port of the relay to which a node is connected instead of a port of a server. */
+  /** Returns the relay port to which a node's connection to a server is redirected. */
   int redirect(String caller, ServerLocation server, InetSocketAddress target) {
     return rejects(nodes.indexOf(caller), nodes.indexOf(server.node()))
-        ? RelayPorts.REFUSING
+        ? RelayPorts.REFUSING_PORT
         : ports.redirect(caller, server, target);
   }
 
@@ -118,7 +120,9 @@ final class TcpRelay implements Network, AutoCloseable {
     }
   }
 
-  /** Updates the links to a node before a peer learns that it has opened a port, or has ended. */
+  /**
+   * Updates the links to a node before a peer learns that the node has opened a port, or has ended.
+   */
   void beforeForwarding(int source, boolean isEnd) {
     if (source == PartitionPacketFilter.CLIENTS) {
       return;
@@ -130,34 +134,35 @@ final class TcpRelay implements Network, AutoCloseable {
     }
   }
 
-  private void connect(Socket caller, Optional<String> node, ServerLocation site, int port) {
-    int target = nodes.indexOf(site.node());
+  private void connect(Socket caller, Optional<String> node, ServerLocation location, int port) {
+    int target = nodes.indexOf(location.node());
     String address = caller.getInetAddress().getHostAddress();
     Socket server = null;
     try {
       caller.setTcpNoDelay(true);
-      // Servers call one that is down many times a second, and finding a caller is expensive.
-      if (!cuts) {
-        server = connectToServer(site, address, port);
+      // Servers try to connect to a dead peer many times a second, and identifying a caller is
+      // expensive.
+      if (!isPartitioned) {
+        server = connectToServer(location, address, port);
       }
-      Optional<String> known = node.isPresent() ? node : connections.caller(caller);
-      int source = known.map(nodes::indexOf).orElse(PartitionPacketFilter.CLIENTS);
+      Optional<String> callerNode = node.isPresent() ? node : connections.caller(caller);
+      int source = callerNode.map(nodes::indexOf).orElse(PartitionPacketFilter.CLIENTS);
       // If the caller is gone already, it is unknown whether a fault affects it.
-      boolean mayCall = known.isPresent() || !(cuts || disturbs);
+      boolean mayCall = callerNode.isPresent() || !(isPartitioned || hasPacketFault);
       if (!mayCall || !awaitPassage(source, target) || !awaitPassage(target, source)) {
         throw new ConnectException("a fault resets it");
       }
       if (source != PartitionPacketFilter.CLIENTS && source != target) {
-        carried.incrementAndGet();
+        peerConnectionCount.incrementAndGet();
       }
-      server = server == null ? connectToServer(site, address, port) : server;
-      open.add(caller);
-      open.add(server);
+      server = server == null ? connectToServer(location, address, port) : server;
+      openSockets.add(caller);
+      openSockets.add(server);
       RelayedStream.End from = new RelayedStream.End(caller, source);
       RelayedStream.End to = new RelayedStream.End(server, target);
       RelayedStream.startBoth(this, time, from, to, log);
     } catch (IOException e) {
-      ports.updateLinks(site.node());
+      ports.updateLinks(location.node());
       RelayedStream.reset(caller); // It is too late to refuse it.
       if (server != null) {
         RelayedStream.reset(server);
@@ -165,11 +170,12 @@ final class TcpRelay implements Network, AutoCloseable {
     }
   }
 
-  private Socket connectToServer(ServerLocation site, String from, int port) throws IOException {
+  private Socket connectToServer(ServerLocation location, String from, int port)
+      throws IOException {
     long deadline = time.nanos() + CONNECT_NANOS;
     while (true) {
       try {
-        return site.connect(from, port);
+        return location.connect(from, port);
       } catch (SocketTimeoutException e) {
         if (closed || time.nanos() > deadline) {
           throw e;
@@ -180,14 +186,14 @@ final class TcpRelay implements Network, AutoCloseable {
 
   void close(Socket... sockets) {
     for (Socket socket : sockets) {
-      open.remove(socket);
+      openSockets.remove(socket);
       closeQuietly(socket);
     }
   }
 
-  static void closeQuietly(AutoCloseable one) {
+  static void closeQuietly(AutoCloseable resource) {
     try {
-      one.close();
+      resource.close();
     } catch (Exception e) {
       // It is closed anyway.
     }
@@ -199,23 +205,23 @@ final class TcpRelay implements Network, AutoCloseable {
    * @return false if the connection must be reset instead
    */
   boolean awaitPassage(int source, int target) {
-    if (!cuts) {
+    if (!isPartitioned) {
       return true;
     }
     lock.lock();
     try {
-      boolean met = false;
+      boolean isCounted = false;
       boolean isLost = false;
       while (!closed && !links.passes(source, target)) {
-        if (!met) {
+        if (!isCounted) {
           links.countDropped(source, target);
-          met = true;
+          isCounted = true;
         }
         isLost |= discards;
         if (links.rejects()) {
           return false;
         }
-        changed.await(LOOK_AGAIN_MILLIS, TimeUnit.MILLISECONDS);
+        changed.await(RECHECK_MILLIS, TimeUnit.MILLISECONDS);
       }
       return !closed && !isLost;
     } catch (InterruptedException e) {
@@ -227,56 +233,56 @@ final class TcpRelay implements Network, AutoCloseable {
   }
 
   /** What happens to some bytes on their way. */
-  sealed interface Fate {
-    record Delayed(long nanos) implements Fate {}
+  sealed interface Delivery {
+    record Delayed(long nanos) implements Delivery {}
 
-    /** They and all later ones of the connection are lost. */
-    record Lost() implements Fate {}
+    /** These bytes and all later bytes of the connection are lost. */
+    record Lost() implements Delivery {}
 
-    /** They wait for the end of the fault, with all later ones behind them. */
-    record Held(CountDownLatch release) implements Fate {}
+    /** The bytes are held until the fault ends, and all later bytes wait behind them. */
+    record Held(CountDownLatch release) implements Delivery {}
   }
 
-  Fate travel(int source, int target, int bytes) {
+  Delivery drawDelivery(int source, int target, int bytes) {
     if (source == PartitionPacketFilter.CLIENTS
         || target == PartitionPacketFilter.CLIENTS
         || source == target
-        || (!disturbs && latency.isEmpty())) {
-      return new Fate.Delayed(0);
+        || (!hasPacketFault && latency.isEmpty())) {
+      return new Delivery.Delayed(0);
     }
     lock.lock();
     try {
-      SplittableRandom chance =
-          chances.computeIfAbsent(
+      SplittableRandom random =
+          randomByLink.computeIfAbsent(
               source + " " + target, link -> new SplittableRandom(seed + 31L * link.hashCode()));
       long longest = 0;
       for (int packet = 0; packet < bytes; packet += PACKET_BYTES) {
-        List<Long> copies = links.fate(source, target, chance);
-        if (copies.isEmpty() && trouble.equals(Optional.of(Trouble.HALF_OPEN))) {
-          return new Fate.Lost();
+        List<Long> copies = links.drawDelays(source, target, random);
+        if (copies.isEmpty() && packetFault.equals(Optional.of(Trouble.HALF_OPEN))) {
+          return new Delivery.Lost();
         }
         if (copies.isEmpty()
-            && trouble.equals(Optional.of(Trouble.HOLD))
+            && packetFault.equals(Optional.of(Trouble.HOLD))
             && links.passes(source, target)) {
-          return new Fate.Held(release);
+          return new Delivery.Held(release);
         }
-        long more = copies.isEmpty() ? RESEND.draw(chance) : copies.getFirst();
-        longest = Math.max(longest, more);
+        long extraNanos = copies.isEmpty() ? RETRANSMIT_DELAY.draw(random) : copies.getFirst();
+        longest = Math.max(longest, extraNanos);
       }
-      return new Fate.Delayed(longest + latency.map(it -> it.draw(chance)).orElse(0L));
+      return new Delivery.Delayed(longest + latency.map(it -> it.draw(random)).orElse(0L));
     } finally {
       lock.unlock();
     }
   }
 
   /** Refuses a fault if some connections between nodes bypass the relay. */
-  private void requireNobodyPast() throws FaultNotInjected {
-    if (time.nanos() < isRelayedUntil) {
+  private void requireNoBypass() throws FaultNotInjected {
+    if (time.nanos() < nextBypassCheckNanos) {
       return;
     }
     List<String> direct;
     try {
-      direct = connections.direct();
+      direct = connections.directConnections();
     } catch (IOException e) {
       throw new FaultNotInjected("cannot find the owners of connections: " + e.getMessage(), e);
     }
@@ -286,19 +292,19 @@ final class TcpRelay implements Network, AutoCloseable {
               + String.join(", ", direct)
               + "; give each node the link ports of the others, which Minos relays");
     }
-    isRelayedUntil = time.nanos() + RELAYED_NANOS;
+    nextBypassCheckNanos = time.nanos() + BYPASS_CHECK_INTERVAL_NANOS;
   }
 
-  private void requireFirstCall() throws FaultNotInjected {
-    if (!Polling.until(FIRST_CALL_LIMIT, () -> carried.get() > 0)) {
-      requireNobodyPast();
+  private void awaitFirstConnection() throws FaultNotInjected {
+    if (!Polling.until(FIRST_CONNECTION_TIMEOUT, () -> peerConnectionCount.get() > 0)) {
+      requireNoBypass();
       throw new FaultNotInjected(
           "no node has connected to another through its link yet, so there is nothing to cut or"
               + " disturb");
     }
   }
 
-  private Evidence change(Change change) throws FaultNotInjected {
+  private Evidence updateLinksAndSignal(Change change) throws FaultNotInjected {
     lock.lock();
     try {
       Evidence evidence = change.make();
@@ -315,32 +321,32 @@ final class TcpRelay implements Network, AutoCloseable {
 
   @Override
   public Evidence drop(Grudge grudge) throws FaultNotInjected {
-    requireFirstCall();
-    cuts = true;
+    awaitFirstConnection();
+    isPartitioned = true;
     Evidence evidence =
-        change(() -> {
+        updateLinksAndSignal(() -> {
           discards = grudge.manner() == Grudge.Manner.DISCARD;
           return links.drop(grudge);
         });
-    requireNobodyPast(); // afterwards, since it takes 20 ms and a fault may be meant to follow an
+    requireNoBypass(); // afterwards, since it takes 20 ms and a fault may be meant to follow an
     // event
     return evidence;
   }
 
   @Override
   public Evidence heal() throws FaultNotInjected {
-    Evidence evidence = change(links::heal);
-    cuts = false;
+    Evidence evidence = updateLinksAndSignal(links::heal);
+    isPartitioned = false;
     return evidence;
   }
 
   @Override
   public Evidence disturb(Disturbance wanted) throws FaultNotInjected {
-    requireFirstCall();
-    requireNobodyPast();
-    disturbs = true;
-    return change(() -> {
-      trouble = Optional.of(wanted.trouble());
+    awaitFirstConnection();
+    requireNoBypass();
+    hasPacketFault = true;
+    return updateLinksAndSignal(() -> {
+      packetFault = Optional.of(wanted.trouble());
       return links.disturb(wanted);
     });
   }
@@ -348,12 +354,12 @@ final class TcpRelay implements Network, AutoCloseable {
   @Override
   public Evidence calm() throws FaultNotInjected {
     Evidence evidence =
-        change(() -> {
+        updateLinksAndSignal(() -> {
           release.countDown();
           release = new CountDownLatch(1);
           return links.calm();
         });
-    disturbs = false;
+    hasPacketFault = false;
     return evidence;
   }
 
@@ -368,6 +374,6 @@ final class TcpRelay implements Network, AutoCloseable {
       lock.unlock();
     }
     ports.close();
-    open.forEach(TcpRelay::closeQuietly);
+    openSockets.forEach(TcpRelay::closeQuietly);
   }
 }

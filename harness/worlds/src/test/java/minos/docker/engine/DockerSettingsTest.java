@@ -77,18 +77,19 @@ class DockerSettingsTest {
   void an_endpoint_without_a_port_has_the_usual_one() {
     URI far = URI.create("tcp://far");
 
-    assertEquals(URI.create("tcp://far:2375"), settings("A", "b").complete(far));
-    assertEquals(URI.create("tcp://far:2376"), settings("DOCKER_TLS_VERIFY", "1").complete(far));
+    assertEquals(URI.create("tcp://far:2375"), settings("A", "b").withDefaultPort(far));
+    assertEquals(
+        URI.create("tcp://far:2376"), settings("DOCKER_TLS_VERIFY", "1").withDefaultPort(far));
     for (String whole : new String[] {"tcp://far:80", "unix:///run/docker.sock"}) {
-      assertEquals(URI.create(whole), settings("A", "b").complete(URI.create(whole)));
+      assertEquals(URI.create(whole), settings("A", "b").withDefaultPort(URI.create(whole)));
     }
   }
 
   @Test
   void certificates_are_beside_the_other_settings() {
-    assertEquals(home.resolve(".docker").toString(), settings("A", "b").certificates());
-    assertEquals("/config", settings("DOCKER_CONFIG", "/config").certificates());
-    assertEquals("/certs", settings("DOCKER_CERT_PATH", "/certs").certificates());
+    assertEquals(home.resolve(".docker").toString(), settings("A", "b").certificateFolder());
+    assertEquals("/config", settings("DOCKER_CONFIG", "/config").certificateFolder());
+    assertEquals("/certs", settings("DOCKER_CERT_PATH", "/certs").certificateFolder());
   }
 
   @Test

@@ -14,15 +14,15 @@ import org.junit.jupiter.api.Test;
 class EngineRequirementsTest {
   @Test
   void without_control_groups_cannot_prove_a_pause_and_is_not_used() {
-    String why = EngineRequirements.unmet("none").orElse("");
+    String why = EngineRequirements.whyUnusable("none").orElse("");
 
     assertTrue(why.startsWith("this rootless Docker engine cannot list or pause"), why);
   }
 
   @Test
   void with_control_groups_is_used_whoever_manages_them() {
-    assertEquals(Optional.empty(), EngineRequirements.unmet("systemd"));
-    assertEquals(Optional.empty(), EngineRequirements.unmet("cgroupfs"));
-    assertEquals(Optional.empty(), EngineRequirements.unmet("null"), "no answer");
+    assertEquals(Optional.empty(), EngineRequirements.whyUnusable("systemd"));
+    assertEquals(Optional.empty(), EngineRequirements.whyUnusable("cgroupfs"));
+    assertEquals(Optional.empty(), EngineRequirements.whyUnusable("null"), "no answer");
   }
 }

@@ -35,7 +35,7 @@ class OwnerProcessTest {
   void is_gone_when_another_process_has_its_number() {
     OwnerProcess self = OwnerProcess.self();
 
-    assertTrue(new OwnerProcess(self.pid(), self.started() - 1, self.machine()).isGone());
+    assertTrue(new OwnerProcess(self.pid(), self.startTime() - 1, self.machine()).isGone());
   }
 
   @Test

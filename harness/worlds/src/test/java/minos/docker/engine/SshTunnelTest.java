@@ -19,7 +19,7 @@ class SshTunnelTest {
 
   @Test
   void has_its_usual_socket_carried_here_by_ssh() {
-    List<String> words = SshTunnel.words(URI.create("ssh://anna@far:2222"), HERE);
+    List<String> words = SshTunnel.sshCommand(URI.create("ssh://anna@far:2222"), HERE);
 
     assertEquals("ssh", words.getFirst());
     assertEquals(
@@ -29,7 +29,7 @@ class SshTunnelTest {
 
   @Test
   void may_have_another_socket() {
-    List<String> words = SshTunnel.words(URI.create("ssh://far/run/user/7/docker.sock"), HERE);
+    List<String> words = SshTunnel.sshCommand(URI.create("ssh://far/run/user/7/docker.sock"), HERE);
 
     assertEquals(
         List.of("-L/tmp/here.sock:/run/user/7/docker.sock", "ssh://far"),

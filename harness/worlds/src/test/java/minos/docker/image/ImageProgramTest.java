@@ -34,8 +34,11 @@ class ImageProgramTest {
         Map.of("entry.sh", "#!/bin/sh", "mongod", "\u007fELF mongod", "java", "\u007fELF java");
     Function<String, Optional<String>> read = name -> Optional.ofNullable(files.get(name));
 
-    assertEquals(read.apply("mongod"), ImageProgram.server(List.of("entry.sh", "mongod"), read));
-    assertEquals(read.apply("java"), ImageProgram.server(List.of("java", "mongod"), read));
-    assertEquals(Optional.empty(), ImageProgram.server(List.of("entry.sh", "--port"), read));
+    assertEquals(
+        read.apply("mongod"), ImageProgram.serverExecutable(List.of("entry.sh", "mongod"), read));
+    assertEquals(
+        read.apply("java"), ImageProgram.serverExecutable(List.of("java", "mongod"), read));
+    assertEquals(
+        Optional.empty(), ImageProgram.serverExecutable(List.of("entry.sh", "--port"), read));
   }
 }

@@ -35,9 +35,11 @@ class FaultSupportProbeTest {
 
   @Test
   void suffices_when_a_node_can_be_cut_off() {
-    assertTrue(FaultSupportProbe.suffices(FaultSupportProbe.read("iptables ok\n", "i")));
+    assertTrue(FaultSupportProbe.supportsPartitions(FaultSupportProbe.read("iptables ok\n", "i")));
     assertFalse(
-        FaultSupportProbe.suffices(FaultSupportProbe.read("iptables 4 no\nnetem ok\n", "i")));
-    assertFalse(FaultSupportProbe.suffices(FaultSupportProbe.unasked("no engine")));
+        FaultSupportProbe.supportsPartitions(
+            FaultSupportProbe.read("iptables 4 no\nnetem ok\n", "i")));
+    assertFalse(
+        FaultSupportProbe.supportsPartitions(FaultSupportProbe.untestedFindings("no engine")));
   }
 }

@@ -21,7 +21,7 @@ class ClusterReadinessTest {
   @CsvSource({"20, 1, 20", "20, 6, 110", "2, 6, 12"})
   void is_longer_on_an_overloaded_machine_by_90_s_or_five_times_the_limit(
       int limitSeconds, double load, int expectedSeconds) throws ClusterFailed {
-    ClusterReadiness.lateness(
+    ClusterReadiness.awaitAllowingForLoad(
         Duration.ofSeconds(limitSeconds),
         () -> Optional.of(new MachineLoad(load, 2)),
         limit -> {

@@ -24,15 +24,16 @@ import org.junit.jupiter.api.io.TempDir;
 class LoopDiskUnmountTest {
   @Test
   void is_unmounted_once_another_process_has_let_go_of_it(@TempDir Path volumes) throws Exception {
-    assumeTrue(LoopDisk.obstacle().isEmpty(), LoopDisk.obstacle()::toString);
+    assumeTrue(LoopDisk.unsupportedReason().isEmpty(), LoopDisk.unsupportedReason()::toString);
     assumeTrue(Files.isWritable(Path.of("/dev/loop-control")), "needs root");
     Path folder = Files.createDirectories(volumes.resolve("n1/data"));
-    Path image = Files.createDirectories(volumes.resolve("n1" + LoopDisk.FILE_VOLUME + "/data"));
-    String unusedDevice = LoopDisk.make(image, 16);
+    Path image =
+        Files.createDirectories(volumes.resolve("n1" + LoopDisk.IMAGE_VOLUME_SUFFIX + "/data"));
+    String unusedDevice = LoopDisk.createFileSystem(image, 16);
     LoopDisk disk = new LoopDisk(folder);
 
     try {
-      Process unusedHolder = disk.whileDown(LoopDiskUnmountTest::holdForASecond);
+      Process unusedHolder = disk.withTemporaryMount(LoopDiskUnmountTest::holdForASecond);
 
       assertFalse(disk.isMounted());
     } finally {
@@ -47,7 +48,7 @@ class LoopDiskUnmountTest {
 
   private static Process holdForASecond(Path folder) throws FaultNotInjected {
     try {
-      return LocalProgram.of("sleep", "1").in(folder).start();
+      return LocalProgram.of("sleep", "1").inFolder(folder).start();
     } catch (IOException e) {
       throw new FaultNotInjected("cannot start sleep", e);
     }

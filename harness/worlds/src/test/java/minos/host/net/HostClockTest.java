@@ -26,24 +26,26 @@ class HostClockTest {
 
   @Test
   void is_read_whatever_the_decimal_sign() throws Exception {
-    assertEquals(1_734_556_789_000_012L, HostClock.read("1734556789.000012\n"));
-    assertEquals(1_734_556_789_000_012L, HostClock.read("1734556789,000012\n"));
+    assertEquals(1_734_556_789_000_012L, HostClock.parseMicros("1734556789.000012\n"));
+    assertEquals(1_734_556_789_000_012L, HostClock.parseMicros("1734556789,000012\n"));
   }
 
   @Test
   void lets_a_shell_wait_for_a_moment_but_not_for_one_that_is_over() throws Exception {
-    long now = HostClock.read(bash(HostClock.TELL));
+    long now = HostClock.parseMicros(bash(HostClock.PRINT_TIME));
     long soon = now + 300_000;
 
-    assertTrue(HostClock.read(bash(HostClock.await(soon) + HostClock.TELL)) >= soon);
+    assertTrue(
+        HostClock.parseMicros(bash(HostClock.sleepUntilScript(soon) + HostClock.PRINT_TIME))
+            >= soon);
     assertEquals(
         "sleep: none\n",
-        bash("sleep() { echo slept; }\n" + HostClock.await(now) + "echo sleep: none\n"));
+        bash("sleep() { echo slept; }\n" + HostClock.sleepUntilScript(now) + "echo sleep: none\n"));
   }
 
   @Test
   void is_missed_in_old_shells() {
-    assertThrows(FaultNotInjected.class, () -> HostClock.read("\n"));
+    assertThrows(FaultNotInjected.class, () -> HostClock.parseMicros("\n"));
   }
 
   private static String bash(String script) {

@@ -59,7 +59,7 @@ class PacketFaultScriptsTest {
 
     assertEquals(
         Map.of("10.213.0.3", new PacketFaultScripts.Loss(117, 21)),
-        PacketFaultScripts.losses(printed));
+        PacketFaultScripts.parseLosses(printed));
   }
 
   @Test
@@ -73,14 +73,14 @@ class PacketFaultScriptsTest {
         """;
 
     assertEquals(
-        new PacketFaultScripts.Queue("tbf", 51, 2, 33), PacketFaultScripts.queued(printed));
-    assertEquals("", PacketFaultScripts.queued("qdisc noqueue 0: root refcnt 2").kind());
+        new PacketFaultScripts.Queue("tbf", 51, 2, 33), PacketFaultScripts.parseQueue(printed));
+    assertEquals("", PacketFaultScripts.parseQueue("qdisc noqueue 0: root refcnt 2").kind());
   }
 
   @Test
   void are_removed_by_name_so_that_others_stay() {
     assertFalse(PacketFaultScripts.remove().contains("-F INPUT"));
-    assertTrue(PacketFaultScripts.isLeft("-N MINOS-LOSS"));
-    assertFalse(PacketFaultScripts.isLeft("-P INPUT ACCEPT\nqdisc noqueue 0: root refcnt 2"));
+    assertTrue(PacketFaultScripts.hasLeftovers("-N MINOS-LOSS"));
+    assertFalse(PacketFaultScripts.hasLeftovers("-P INPUT ACCEPT\nqdisc noqueue 0: root refcnt 2"));
   }
 }

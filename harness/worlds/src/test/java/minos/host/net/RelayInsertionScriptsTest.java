@@ -9,8 +9,8 @@ import java.util.Map;
 import minos.cluster.Capability;
 import minos.cluster.Trouble;
 import minos.docker.Kernel;
-import minos.host.net.RelayInsertionScripts.Carried;
-import minos.host.net.RelayInsertionScripts.Ways;
+import minos.host.net.RelayInsertionScripts.LinkAmounts;
+import minos.host.net.RelayInsertionScripts.RelayStats;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
@@ -52,29 +52,32 @@ class RelayInsertionScriptsTest {
   })
   void tell_the_relay_what_to_do_to_a_peer(Trouble trouble, String argument) {
     List<String> command =
-        RelayInsertionScripts.command("text", trouble, Map.of("10.0.0.2", new Ways(30, 0)), 7);
+        RelayInsertionScripts.command(
+            "text", trouble, Map.of("10.0.0.2", new LinkAmounts(30, 0)), 7);
 
     assertEquals(List.of("perl", "-e", "text", "65100", "7", argument), command);
   }
 
   @Test
   void tell_what_it_carried_and_whether_that_met_the_trouble() {
-    Carried carried = new Carried(3, 1, 40, 5, 0, 0);
+    RelayStats carried = new RelayStats(3, 1, 40, 5, 0, 0);
 
     assertEquals(
         Map.of("10.0.0.2", carried),
-        RelayInsertionScripts.carried(
+        RelayInsertionScripts.parseStats(
             "10.0.0.2 back=5 connections=3 forth=40 silenced=0 swallowed=0 twice=1\n"));
-    assertTrue(carried.met(Trouble.DUPLICATE));
-    assertFalse(carried.met(Trouble.HALF_OPEN), "nothing was swallowed");
-    assertTrue(new Carried(1, 0, 0, 0, 0, 1).met(Trouble.HALF_OPEN), "an end was kept secret");
-    assertFalse(new Carried(9, 0, 9, 9, 0, 0).met(Trouble.DUPLICATE));
+    assertTrue(carried.showsEffectOf(Trouble.DUPLICATE));
+    assertFalse(carried.showsEffectOf(Trouble.HALF_OPEN), "nothing was swallowed");
+    assertTrue(
+        new RelayStats(1, 0, 0, 0, 0, 1).showsEffectOf(Trouble.HALF_OPEN),
+        "an end was kept secret");
+    assertFalse(new RelayStats(9, 0, 9, 9, 0, 0).showsEffectOf(Trouble.DUPLICATE));
   }
 
   @Test
   void are_left_as_long_as_the_chain_is_there() {
-    assertTrue(RelayInsertionScripts.isLeft("-P INPUT ACCEPT\n-N MINOS-RELAY\n"));
-    assertFalse(RelayInsertionScripts.isLeft("-P INPUT ACCEPT\n"));
+    assertTrue(RelayInsertionScripts.hasLeftovers("-P INPUT ACCEPT\n-N MINOS-RELAY\n"));
+    assertFalse(RelayInsertionScripts.hasLeftovers("-P INPUT ACCEPT\n"));
   }
 
   @Test
@@ -89,8 +92,8 @@ class RelayInsertionScriptsTest {
     assertTrue(neither.lacks().containsKey(Capability.PACKETS_DELAY));
     assertTrue(neither.lacks().containsKey(Capability.PACKETS_HALF_OPEN));
     assertTrue(bare.lacks().isEmpty(), "an image brings what its base lacks");
-    assertFalse(HostRelay.makes(Trouble.DELAY, true), "netem is nearer to the wire");
-    assertTrue(HostRelay.makes(Trouble.DELAY, false));
-    assertTrue(HostRelay.makes(Trouble.HALF_OPEN, true), "netem knows no connections");
+    assertFalse(HostRelay.isNeededFor(Trouble.DELAY, true), "netem is nearer to the wire");
+    assertTrue(HostRelay.isNeededFor(Trouble.DELAY, false));
+    assertTrue(HostRelay.isNeededFor(Trouble.HALF_OPEN, true), "netem knows no connections");
   }
 }

@@ -54,7 +54,7 @@ class AttachedServerTest {
                 // The guard, which removes rules, stays in a network of its own.
                 return script.contains("guard")
                     ? program
-                    : LocalProgram.of("bash", "-c", script).with(program.environment());
+                    : LocalProgram.of("bash", "-c", script).withEnvironment(program.environment());
               }
 
               @Override

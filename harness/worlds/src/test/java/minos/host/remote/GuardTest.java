@@ -113,7 +113,7 @@ class GuardTest {
 
     assertEquals(
         "leased",
-        host.output("sleep 0.2; ls %s/run/lease-* >/dev/null && echo leased".formatted(folder)));
+        host.runOrFail("sleep 0.2; ls %s/run/lease-* >/dev/null && echo leased".formatted(folder)));
     assertEquals(Optional.empty(), host.release());
   }
 
@@ -138,12 +138,12 @@ class GuardTest {
       RemoteHost host = machine.connect();
       host.addPendingHeal(HEAL);
       String unused =
-          host.output(
+          host.runOrFail(
               "cd %s/run; touch attached; echo %d >first; echo 1 >boot-time"
                   .formatted(folder, server.pid()));
       unused = host.control("signal STOP");
       machine.signalGuard("KILL");
-      host.forget();
+      host.disconnect();
       if (hasBooted) {
         Files.writeString(folder.resolve("run/boot"), "another");
       }

@@ -37,7 +37,9 @@ public record StandInHost(Path folder, String standIns, boolean hasServerContain
 
   public RemoteHost connect(String name, List<String> destinations)
       throws IOException, FaultNotInjected {
-    assumeTrue(ALONE.and("true").run(Duration.ofSeconds(10)).succeeded(), "needs user namespaces");
+    assumeTrue(
+        ALONE.withArguments("true").run(Duration.ofSeconds(10)).succeeded(),
+        "needs user namespaces");
     Files.writeString(
         folder.resolve("stand-ins"), NO_NETWORK + standIns.replace("FOLDER", folder.toString()));
     RemoteHost host = new RemoteHost(name, folder + "/run", this);
@@ -57,7 +59,7 @@ public record StandInHost(Path folder, String standIns, boolean hasServerContain
   public CommandResult runBesideServer(Duration limit, List<String> words) {
     String out = folder + "/beside-" + System.identityHashCode(words);
     return ALONE
-        .and(
+        .withArguments(
             "sh",
             "-c",
             """
@@ -65,14 +67,16 @@ public record StandInHost(Path folder, String standIns, boolean hasServerContain
             until [ -s %1$s.exit ]; do sleep 0.01; done
             cat %1$s; read -r code <%1$s.exit; rm %1$s.exit; exit "$code"
             """
-                .formatted(out, ShellText.words(words)))
-        .in(folder)
-        .with("LOGIN_VARIABLE", "it's\nset")
+                .formatted(out, ShellText.quoteAll(words)))
+        .inFolder(folder)
+        .withEnvironment("LOGIN_VARIABLE", "it's\nset")
         .run(limit);
   }
 
   @Override
   public LocalProgram asRoot(String script) {
-    return ALONE.and("bash", "-c", script).with("BASH_ENV", folder + "/stand-ins");
+    return ALONE
+        .withArguments("bash", "-c", script)
+        .withEnvironment("BASH_ENV", folder + "/stand-ins");
   }
 }

@@ -70,7 +70,7 @@ class CallStrikerTest {
     try (ProcessSupervisor supervisor =
         SupervisedScripts.supervisor(data, PowerLossRule.LINUX, false)) {
       Server server =
-          new Server(supervisor.around(SupervisedScripts.fileCalls(data, calls)).start());
+          new Server(supervisor.prepareLaunch(SupervisedScripts.fileCalls(data, calls)).start());
       try {
         SystemCalls striker = new SupervisedServer(server, supervisor).calls();
         assertEquals(
@@ -88,7 +88,7 @@ class CallStrikerTest {
                 .orElseThrow()
                 .file());
         Files.createFile(root.resolve("end"));
-        striker.strike();
+        striker.injectAt();
         assertEquals(state.isGone(), server.process().waitFor(200, TimeUnit.MILLISECONDS));
         assertEquals(meanwhile, SupervisedScripts.tree(data).toString());
         striker.release();

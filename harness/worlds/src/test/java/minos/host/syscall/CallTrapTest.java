@@ -25,7 +25,7 @@ class CallTrapTest {
             new CallKinds());
 
     for (String kind : List.of("write wal", "fsync wal after write", "write wal")) {
-      assertFalse(trap.holds(1, Optional.of(kind), "wal", () -> {}, () -> {}));
+      assertFalse(trap.tryHold(1, Optional.of(kind), "wal", () -> {}, () -> {}));
     }
 
     assertEquals(List.of("fsync wal after write", "write wal"), List.copyOf(trap.seenKinds));

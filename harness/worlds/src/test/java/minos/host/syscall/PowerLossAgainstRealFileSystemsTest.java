@@ -137,8 +137,8 @@ class PowerLossAgainstRealFileSystemsTest {
     try (ProcessSupervisor supervisor =
         SupervisedScripts.supervisor(data, PowerLossRule.LINUX, false)) {
       SupervisedScripts.succeed(
-          supervisor.around(SupervisedScripts.fileCalls(data, script(calls))));
-      assertEquals(Optional.empty(), supervisor.lose(tears).spared());
+          supervisor.prepareLaunch(SupervisedScripts.fileCalls(data, script(calls))));
+      assertEquals(Optional.empty(), supervisor.dropUnsynced(tears).spared());
     }
     return SupervisedScripts.tree(data);
   }

@@ -39,8 +39,8 @@ class PowerLossOfCallsTest {
 
   private WatchedData.PowerLoss lossAfter(ProcessSupervisor supervisor, String calls)
       throws IOException {
-    succeed(supervisor.around(fileCalls(data, calls)));
-    return supervisor.lose(Optional.empty());
+    succeed(supervisor.prepareLaunch(fileCalls(data, calls)));
+    return supervisor.dropUnsynced(Optional.empty());
   }
 
   @ParameterizedTest
@@ -102,7 +102,7 @@ class PowerLossOfCallsTest {
 
   @Test
   void follows_the_copy_of_a_synchronous_descriptor_from_the_next_start_on() throws IOException {
-    assumeTrue(HighDescriptors.ARE_POSSIBLE);
+    assumeTrue(HighDescriptors.ARE_SUPPORTED);
     String calls =
         "with 'a', O_WRONLY + O_APPEND + 0x1000, sub { open my $copy, '>>&', $_[0]; syswrite $copy,"
             + " 'x' }; append 'a', 'y'";
@@ -127,7 +127,7 @@ class PowerLossOfCallsTest {
   void follows_posix_on_request(String calls, String survives, boolean isOnlyPosix)
       throws IOException {
     try (ProcessSupervisor supervisor = supervisor(data, PowerLossRule.POSIX, false)) {
-      assertEquals(isOnlyPosix, lossAfter(supervisor, calls).taken().isOnlyPosix());
+      assertEquals(isOnlyPosix, lossAfter(supervisor, calls).lostData().isOnlyPosix());
       assertEquals(survives, tree(data).toString());
     }
   }

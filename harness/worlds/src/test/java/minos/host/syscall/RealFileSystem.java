@@ -61,8 +61,9 @@ final class RealFileSystem {
     Path result = image.resolveSibling(type + "-" + trials++);
     succeed(
         LocalProgram.of("unshare", "--mount", "sh", "-ec", TRIAL, "sh", options)
-            .and(image.toString(), mountPoint.toString(), result.toString())
-            .and(SupervisedScripts.fileCalls(mountPoint, calls + CUT_POWER).words()));
+            .withArguments(image.toString(), mountPoint.toString(), result.toString())
+            .withArguments(
+                SupervisedScripts.fileCalls(mountPoint, calls + CUT_POWER).commandLine()));
     return SupervisedScripts.tree(result);
   }
 }

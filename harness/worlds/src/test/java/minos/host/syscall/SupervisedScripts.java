@@ -54,7 +54,7 @@ final class SupervisedScripts {
 
   /** A program in Perl that may use the functions of {@code file-calls.pl}. */
   static LocalProgram fileCalls(Path folder, String calls) {
-    return LocalProgram.of("perl", "-e", FILE_CALLS + calls).in(folder);
+    return LocalProgram.of("perl", "-e", FILE_CALLS + calls).inFolder(folder);
   }
 
   static void succeed(LocalProgram program) {

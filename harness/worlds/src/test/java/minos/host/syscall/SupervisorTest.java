@@ -47,7 +47,7 @@ class SupervisorTest {
   }
 
   private LocalProgram script(ProcessSupervisor supervisor, String text) throws IOException {
-    return supervisor.around(LocalProgram.of("sh", "-ec", text).in(data));
+    return supervisor.prepareLaunch(LocalProgram.of("sh", "-ec", text).inFolder(data));
   }
 
   private Map<String, String> files() throws IOException {
@@ -81,7 +81,7 @@ class SupervisorTest {
       throws IOException {
     try (ProcessSupervisor supervisor = supervisor()) {
       CommandResult result = script(supervisor, script).run(LIMIT);
-      WatchedData.PowerLoss unused = supervisor.lose(Optional.empty());
+      WatchedData.PowerLoss unused = supervisor.dropUnsynced(Optional.empty());
 
       assertTrue(result.succeeded(), result.output());
       assertEquals(survives, files().toString());
@@ -130,9 +130,10 @@ class SupervisorTest {
           """)
   void opens_data_files_as_the_kernel_would_but_with_high_numbers(String perl, String output)
       throws IOException {
-    assumeTrue(HighDescriptors.ARE_POSSIBLE);
+    assumeTrue(HighDescriptors.ARE_SUPPORTED);
     try (ProcessSupervisor supervisor = supervisor()) {
-      LocalProgram program = supervisor.around(LocalProgram.of("perl", "-e", perl).in(data));
+      LocalProgram program =
+          supervisor.prepareLaunch(LocalProgram.of("perl", "-e", perl).inFolder(data));
 
       assertEquals(output, program.run(LIMIT).output().strip());
     }
@@ -149,14 +150,14 @@ class SupervisorTest {
 
   @Test
   void sees_writes_through_a_copied_descriptor_after_a_restart() throws IOException {
-    assumeTrue(HighDescriptors.ARE_POSSIBLE);
+    assumeTrue(HighDescriptors.ARE_SUPPORTED);
     String overwrite = "perl -e 'open F, \">a\"; open G, \">&F\"; syswrite G, 123; truncate G, 1'";
     try (ProcessSupervisor supervisor = supervisor()) {
       assertTrue(script(supervisor, overwrite).run(LIMIT).succeeded());
-      assertEquals(1, supervisor.written());
+      assertEquals(1, supervisor.estimateWrittenBytes());
 
       assertTrue(script(supervisor, overwrite).run(LIMIT).succeeded());
-      assertEquals(3, supervisor.written());
+      assertEquals(3, supervisor.estimateWrittenBytes());
     }
   }
 
@@ -169,7 +170,7 @@ class SupervisorTest {
           script(supervisor, "printf 1 >a; printf 2 >b; sync .; perl -e '" + msync + "'")
               .run(LIMIT)
               .succeeded());
-      WatchedData.PowerLoss unused = supervisor.lose(Optional.empty());
+      WatchedData.PowerLoss unused = supervisor.dropUnsynced(Optional.empty());
 
       assertEquals("{a=1, b=}", files().toString());
     }
@@ -190,22 +191,22 @@ class SupervisorTest {
       throws Exception {
     try (ProcessSupervisor supervisor = supervisor()) {
       CallTrap trap =
-          supervisor.set(
+          supervisor.setTrap(
               new CallPoint(
                   "rename new after write", isAfter, 0, CallPoint.Then.KILL, CallPoint.When.NOW));
       Process process =
           supervisor
-              .around(
+              .prepareLaunch(
                   LocalProgram.of(
                           "perl",
                           "-e",
                           "open F, '>new'; syswrite F, 1; rename 'new', 'a'; syswrite F, 2")
-                      .in(data))
+                      .inFolder(data))
               .start();
       try {
         assertTrue(trap.held.get(LIMIT.toSeconds(), TimeUnit.SECONDS));
         assertEquals(meanwhile, files().toString());
-        supervisor.remove(trap, CallTrap::release);
+        supervisor.removeTrap(trap, CallTrap::release);
         assertEquals(0, process.waitFor());
         assertEquals("{a=12}", files().toString());
       } finally {
@@ -219,7 +220,7 @@ class SupervisorTest {
   void fails_calls_on_the_data_only(boolean isFull, boolean failsSync, String error)
       throws IOException {
     try (ProcessSupervisor supervisor = supervisor()) {
-      supervisor.use(new ProcessSupervisor.DiskRule(0, isFull, failsSync));
+      supervisor.setDiskRule(new ProcessSupervisor.DiskRule(0, isFull, failsSync));
       CommandResult result =
           script(
                   supervisor,
@@ -244,16 +245,16 @@ class SupervisorTest {
       frequent = kinds.count("write", Path.of("wal/" + write + ".log"), latest, false);
     }
     String rare = kinds.count("rename", Path.of("wal/7.log"), latest, false);
-    double before = kinds.chance(frequent, fault, 0);
+    double before = kinds.pickProbability(frequent, fault, 0);
     for (int hits = 0; hits < 100; hits++) {
-      kinds.hit(fault.at(frequent));
+      kinds.recordHit(fault.withKind(frequent));
     }
 
     assertEquals(
         List.of("write wal/*.log after write", "rename wal/*.log after write"),
         List.of(frequent, rare));
-    assertTrue(kinds.chance(rare, fault, 0) > 100 * before);
-    assertTrue(kinds.chance(frequent, fault, 0) < before / 10);
+    assertTrue(kinds.pickProbability(rare, fault, 0) > 100 * before);
+    assertTrue(kinds.pickProbability(frequent, fault, 0) < before / 10);
   }
 
   @Test
@@ -264,13 +265,13 @@ class SupervisorTest {
     Map<String, Integer> shared = new HashMap<>();
     earlier.countHitsIn(shared);
     for (int call = 0; call < 1_000; call++) {
-      earlier.hit(fault);
+      earlier.recordHit(fault);
       later.count(call % 2 == 0 ? "write" : "fsync", Path.of("wal"), new HashMap<>(), false);
     }
-    double alone = later.chance("write wal", fault, 0);
+    double alone = later.pickProbability("write wal", fault, 0);
 
     later.countHitsIn(shared);
 
-    assertTrue(later.chance("write wal", fault, 0) < alone / 10);
+    assertTrue(later.pickProbability("write wal", fault, 0) < alone / 10);
   }
 }

@@ -116,7 +116,7 @@ class UnsyncedDataTest {
   void leaves_exactly_what_was_synced(PowerLossRule rule) throws IOException {
     for (int seed = 0; seed < 200; seed++) {
       Trial trial = trial(rule, seed);
-      UnsyncedData.Loss unused = trial.data.lose(Optional.empty());
+      UnsyncedData.Loss unused = trial.data.dropUnsynced(Optional.empty());
       for (String name : NAMES) {
         assertEquals(
             Optional.ofNullable(trial.unsyncedNames.getFirst().get(name)).map(it -> it.synced),
@@ -133,7 +133,7 @@ class UnsyncedDataTest {
     int torn = 0;
     for (int seed = 0; seed < 200; seed++) {
       Trial trial = trial(rule, seed);
-      UnsyncedData.Loss unused = trial.data.lose(Optional.of(new SplittableRandom(seed)));
+      UnsyncedData.Loss unused = trial.data.dropUnsynced(Optional.of(new SplittableRandom(seed)));
       for (String name : NAMES) {
         Optional<String> found = trial.found(name);
         List<Optional<Content>> possible =
@@ -175,7 +175,7 @@ class UnsyncedDataTest {
 
     assertEquals(
         new UnsyncedData.Loss(3, List.of("a"), List.of(), false),
-        trial.data.lose(Optional.empty()));
+        trial.data.dropUnsynced(Optional.empty()));
     assertEquals(
         List.of("old", "new"),
         List.of(trial.found("a").orElseThrow(), trial.found("b").orElseThrow()));
@@ -193,7 +193,7 @@ class UnsyncedDataTest {
       log.write(7);
     }
 
-    assertEquals(4096, trial.data.lose(Optional.empty()).bytes());
+    assertEquals(4096, trial.data.dropUnsynced(Optional.empty()).bytes());
   }
 
   @Test
@@ -210,7 +210,7 @@ class UnsyncedDataTest {
       table.write(7);
     }
 
-    assertEquals(4096, trial.data.lose(Optional.empty()).bytes());
+    assertEquals(4096, trial.data.dropUnsynced(Optional.empty()).bytes());
   }
 
   @ParameterizedTest
@@ -220,7 +220,7 @@ class UnsyncedDataTest {
     int onlyPosix = 0;
     for (int seed = 0; seed < 200; seed++) {
       Trial trial = trial(rule, seed);
-      if (trial.data.lose(Optional.of(new SplittableRandom(seed))).isOnlyPosix()) {
+      if (trial.data.dropUnsynced(Optional.of(new SplittableRandom(seed))).isOnlyPosix()) {
         onlyPosix++;
         continue;
       }
@@ -252,7 +252,7 @@ class UnsyncedDataTest {
     trial.data.writeSynchronously(file, new UnsyncedData.Write(2, OptionalLong.empty(), 3, true));
     trial.data.copyFilesInUse(Instant.EPOCH);
     Files.writeString(file, "11222 plain");
-    UnsyncedData.Loss unused = trial.data.lose(Optional.empty());
+    UnsyncedData.Loss unused = trial.data.dropUnsynced(Optional.empty());
 
     assertEquals("11222", Files.readString(file));
   }
@@ -265,7 +265,7 @@ class UnsyncedDataTest {
     trial.data.create(trial.folder.resolve("a"));
     Files.writeString(trial.folder.resolve("a"), "old");
     trial.data.writeBack(Instant.parse(untilYear + "-01-01T00:00:00Z"));
-    UnsyncedData.Loss unused = trial.data.lose(Optional.empty());
+    UnsyncedData.Loss unused = trial.data.dropUnsynced(Optional.empty());
 
     assertEquals(survives ? Optional.of("old") : Optional.empty(), trial.found("a"));
   }

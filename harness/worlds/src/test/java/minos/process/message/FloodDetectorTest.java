@@ -20,17 +20,17 @@ class FloodDetectorTest {
   @Test
   void is_too_much_once_it_has_not_paused_for_seconds() {
     for (int said = 0; said < 10; said++) {
-      assertFalse(torrent.isFlooding(MEGABYTE));
+      assertFalse(torrent.countAndDetectFlood(MEGABYTE));
     }
     now += 4 * SECOND;
 
-    assertTrue(torrent.isFlooding(MEGABYTE));
+    assertTrue(torrent.countAndDetectFlood(MEGABYTE));
   }
 
   @Test
   void is_never_too_much_if_there_are_pauses() {
     for (int said = 0; said < 10; said++) {
-      assertFalse(torrent.isFlooding(3 * MEGABYTE));
+      assertFalse(torrent.countAndDetectFlood(3 * MEGABYTE));
       now += SECOND;
       torrent.reset();
     }
@@ -38,9 +38,9 @@ class FloodDetectorTest {
 
   @Test
   void is_not_too_much_for_being_heard_late() {
-    assertFalse(torrent.isFlooding(100));
+    assertFalse(torrent.countAndDetectFlood(100));
     now += 60 * SECOND;
 
-    assertFalse(torrent.isFlooding(100));
+    assertFalse(torrent.countAndDetectFlood(100));
   }
 }

@@ -45,7 +45,7 @@ class MessageDeliveryFaultsTest {
     List<String> then = List.copyOf(seen);
     seen.clear();
 
-    List<Mishap> mishaps = MessageDeliveryFaults.in(logs, NODES);
+    List<Mishap> mishaps = MessageDeliveryFaults.readFromLogs(logs, NODES);
     Latency quiet = Latency.quiet(Optional.empty(), mishaps);
     try (MessageLog again = new MessageLog(folder)) {
       converse(post(Optional.of(quiet), again));
@@ -57,7 +57,7 @@ class MessageDeliveryFaultsTest {
 
   @Test
   void are_none_where_servers_talk_over_a_relay_that_knows_no_messages() throws Exception {
-    assertEquals(List.of(), MessageDeliveryFaults.in(folder, NODES));
+    assertEquals(List.of(), MessageDeliveryFaults.readFromLogs(folder, NODES));
   }
 
   @Test
@@ -71,7 +71,7 @@ class MessageDeliveryFaultsTest {
     pass(Duration.ofMillis(10));
     log.close();
 
-    assertEquals(List.of(), MessageDeliveryFaults.in(folder, NODES));
+    assertEquals(List.of(), MessageDeliveryFaults.readFromLogs(folder, NODES));
   }
 
   private MessageNetwork post(Optional<Latency> latency, MessageLog log) {

@@ -64,7 +64,7 @@ class MessageNetworkTest {
     pass(SECOND);
 
     assertEquals(List.of("n2 got hello"), seen);
-    assertEquals(1, post.betweenNodes());
+    assertEquals(1, post.nodeMessageCount());
   }
 
   @Test

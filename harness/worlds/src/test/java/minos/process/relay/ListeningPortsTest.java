@@ -50,9 +50,10 @@ class ListeningPortsTest {
           new ServerLocation("n1", 1, ADDRESS, Path.of("."), ports, Map.of(), Set.of());
       long self = ProcessHandle.current().pid();
 
-      server.started(new ConnectionOwners(() -> Map.of("n1", List.of(self))).listening());
+      server.recordListeningPorts(
+          new ConnectionOwners(() -> Map.of("n1", List.of(self))).listeningPorts());
 
-      return server.reachedAt(List.of("client"));
+      return server.addressFor(List.of("client"));
     }
   }
 }

@@ -121,7 +121,7 @@ class RelayTransparencyTest {
 
   @BeforeEach
   void requireLinux() {
-    assumeTrue(SocketDiagnostics.HERE.isPresent() && LocalProgram.find("perl").isPresent());
+    assumeTrue(SocketDiagnostics.INSTANCE.isPresent() && LocalProgram.find("perl").isPresent());
   }
 
   @AfterEach
@@ -143,7 +143,7 @@ class RelayTransparencyTest {
             new CallKinds());
     try (ProcessSupervisor supervisor =
         new ProcessSupervisor(data, folder.resolve("calls"), watch)) {
-      assertEquals(output(calling(port)), output(supervisor.around(calling(port))));
+      assertEquals(output(calling(port)), output(supervisor.prepareLaunch(calling(port))));
     }
   }
 
@@ -153,7 +153,7 @@ class RelayTransparencyTest {
     relay.ports().openLink(link, server, port);
     relay.ports().followServers();
 
-    assertEquals(direct, output(calling(link).and("retry until the link has opened")));
+    assertEquals(direct, output(calling(link).withArguments("retry until the link has opened")));
     assertThrows(IOException.class, () -> new ServerSocket(link).close(), "it stays reserved");
   }
 
@@ -182,7 +182,7 @@ class RelayTransparencyTest {
 
   private LocalProgram calling(int asked) {
     return LocalProgram.of("perl", "-e", PROGRAM, String.valueOf(port), String.valueOf(asked))
-        .with("LC_ALL", "C");
+        .withEnvironment("LC_ALL", "C");
   }
 
   private static String output(LocalProgram program) {

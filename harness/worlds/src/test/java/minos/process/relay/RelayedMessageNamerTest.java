@@ -48,7 +48,8 @@ class RelayedMessageNamerTest {
     RelayedMessageNamer names = new RelayedMessageNamer();
     return Stream.of(sent)
         .map(text -> text.getBytes(StandardCharsets.ISO_8859_1))
-        .map(bytes -> names.of(bytes, bytes.length).map(it -> it.path("type").asText()).orElse(""))
+        .map(bytes ->
+            names.describe(bytes, bytes.length).map(it -> it.path("type").asText()).orElse(""))
         .toList();
   }
 }

@@ -237,7 +237,7 @@ class TcpRelayTest {
   @Test
   void finds_the_same_socket_as_the_table_of_the_kernel_but_none_that_was_closed()
       throws Exception {
-    assumeTrue(SocketDiagnostics.HERE.isPresent(), "this kernel does not answer");
+    assumeTrue(SocketDiagnostics.INSTANCE.isPresent(), "this kernel does not answer");
     Socket caller = new Socket(server.getInetAddress(), server.getLocalPort());
     InetSocketAddress from = (InetSocketAddress) caller.getLocalSocketAddress();
     InetSocketAddress to = (InetSocketAddress) caller.getRemoteSocketAddress();
@@ -247,8 +247,9 @@ class TcpRelayTest {
             .map(SocketTable.End::inode);
 
     assertEquals(
-        listed.orElseThrow(), SocketDiagnostics.HERE.orElseThrow().inode(from, to).orElseThrow());
+        listed.orElseThrow(),
+        SocketDiagnostics.INSTANCE.orElseThrow().inode(from, to).orElseThrow());
     caller.close();
-    assertEquals(Optional.empty(), SocketDiagnostics.HERE.orElseThrow().inode(from, to));
+    assertEquals(Optional.empty(), SocketDiagnostics.INSTANCE.orElseThrow().inode(from, to));
   }
 }

@@ -21,7 +21,7 @@ public record SampleClients(
     List<TimedCall> calls = new ArrayList<>();
     long[] freeSince = new long[clients];
     S state = object.initial();
-    boolean isWrongDue = isWrong;
+    boolean needsWrongRead = isWrong;
     long now = 0;
     while (calls.size() < operations) {
       int client = random.nextInt(clients);
@@ -37,11 +37,17 @@ public record SampleClients(
         calls.add(TimedCall.unknown(client, call.f(), call.argument(), start));
         state = random.nextBoolean() ? effect.state() : state;
       } else {
-        boolean lies = isWrongDue && call.f().equals("read") && calls.size() > 0.9 * operations;
+        boolean returnsWrongValue =
+            needsWrongRead && call.f().equals("read") && calls.size() > 0.9 * operations;
         calls.add(
             TimedCall.ok(
-                client, call.f(), call.argument(), lies ? -1L : effect.result(), start, end));
-        isWrongDue &= !lies;
+                client,
+                call.f(),
+                call.argument(),
+                returnsWrongValue ? -1L : effect.result(),
+                start,
+                end));
+        needsWrongRead &= !returnsWrongValue;
         state = effect.state();
       }
     }

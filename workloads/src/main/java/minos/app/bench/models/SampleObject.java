@@ -39,7 +39,7 @@ public interface SampleObject<S> {
     return apply(state, call.f(), arguments);
   }
 
-  /** As a user would write it: without a word on which calls only read. */
+  /** The model as a user would write it, without declaring which calls are read-only. */
   default Model<S> model() {
     return Model.of(
         name(),

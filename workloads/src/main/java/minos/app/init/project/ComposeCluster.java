@@ -14,34 +14,38 @@ import minos.yaml.MalformedYamlException;
 /**
  * The cluster that the compose file of a project starts.
  *
- * @param groups at least one of them is hit by faults
- * @param ignored what Minos does not apply
+ * @param groups the groups of services; at least one is a target of faults
+ * @param ignored the compose settings that Minos does not apply
  */
 record ComposeCluster(String file, List<ServiceGroup> groups, List<String> ignored) {
 
   /**
    * Reads the first compose file of a folder; empty if there is none, or if it starts no server.
    */
-  static Optional<ComposeCluster> in(Path folder) throws IOException, MalformedYamlException {
-    for (String name : ComposeFile.NAMES) {
+  static Optional<ComposeCluster> readFrom(Path folder) throws IOException, MalformedYamlException {
+    for (String name : ComposeFile.STANDARD_FILE_NAMES) {
       if (Files.isRegularFile(folder.resolve(name))) {
         ComposeFile compose = ComposeFile.read(folder.resolve(name), Map.of());
-        List<String> ignored = compose.ignored(compose.started(List.of()));
+        List<String> ignored = compose.ignored(compose.startedServices(List.of()));
         return Optional.of(new ComposeCluster(name, ServiceGroup.of(compose), ignored))
-            .filter(it -> it.groups.stream().anyMatch(ServiceGroup::isHit));
+            .filter(it -> it.groups.stream().anyMatch(ServiceGroup::isFaultTarget));
       }
     }
     return Optional.empty();
   }
 
   /** The group that clients most likely talk to. */
-  ServiceGroup ofClients() {
+  ServiceGroup clientFacingGroup() {
     return Collections.min(
         groups,
         Comparator.comparing(ServiceGroup::kind).thenComparingInt(group -> -group.containers()));
   }
 
   boolean isCluster() {
-    return groups.stream().filter(ServiceGroup::isHit).mapToInt(ServiceGroup::containers).sum() > 1;
+    return groups.stream()
+            .filter(ServiceGroup::isFaultTarget)
+            .mapToInt(ServiceGroup::containers)
+            .sum()
+        > 1;
   }
 }

@@ -20,8 +20,8 @@ import minos.yaml.MalformedYamlException;
  * they do not show.
  */
 public final class DescriptionDraft {
-  /** Clients that Minos brings, by the usual port of their stores. */
-  public static final Map<String, String> CLIENTS =
+  /** The built-in clients of Minos, keyed by the default port of their stores. */
+  public static final Map<String, String> CLIENTS_BY_PORT =
       Map.of(
           "6379",
           "{redis: \"{address}:{client}\"}",
@@ -47,31 +47,32 @@ public final class DescriptionDraft {
    */
   public static String of(Path folder, Consumer<String> warn) throws IOException {
     DescriptionDraft draft = new DescriptionDraft(folder);
-    Path image = folder.resolve(DockerfileFacts.NAME);
+    Path dockerfile = folder.resolve(DockerfileFacts.NAME);
     Optional<ComposeCluster> compose = Optional.empty();
     try {
       compose =
-          ComposeCluster.in(folder).filter(it -> it.isCluster() || !Files.isRegularFile(image));
+          ComposeCluster.readFrom(folder)
+              .filter(it -> it.isCluster() || !Files.isRegularFile(dockerfile));
     } catch (MalformedYamlException | TextFiles.EncodingException e) {
       warn.accept("the compose file is not used: " + e.getMessage());
     }
-    Optional<String> port = compose.flatMap(it -> it.ofClients().port());
+    Optional<String> port = compose.flatMap(it -> it.clientFacingGroup().port());
     if (compose.isPresent()) {
-      draft.services(compose.get());
-    } else if (Files.isRegularFile(image)) {
+      draft.writeServices(compose.get());
+    } else if (Files.isRegularFile(dockerfile)) {
       DockerfileFacts facts =
-          DockerfileFacts.of(Files.readString(image, StandardCharsets.ISO_8859_1));
+          DockerfileFacts.of(Files.readString(dockerfile, StandardCharsets.ISO_8859_1));
       port = facts.ports().stream().findFirst();
-      draft.container(facts, port);
+      draft.writeContainer(facts, port);
     } else {
       draft.text.line(
           "command: ./store --port {client} --data {data}", OPEN + "what starts one server?");
       draft.text.line("ports: [client]");
     }
-    port.map(CLIENTS::get)
+    port.map(CLIENTS_BY_PORT::get)
         .ifPresentOrElse(
             client -> draft.text.line("client: " + client, "by its usual port"),
-            () -> openRequests(draft.text));
+            () -> writeExampleRequests(draft.text));
     return draft.text.toString();
   }
 
@@ -79,15 +80,15 @@ public final class DescriptionDraft {
    * Writes which services of a compose file have which role; their commands, environment and
    * addresses are in that file.
    */
-  private void services(ComposeCluster compose) {
+  private void writeServices(ComposeCluster compose) {
     text.line("compose: " + compose.file(), "starts its services as they are");
     if (!compose.ignored().isEmpty()) {
       text.line("# Not applied: " + String.join(", ", compose.ignored()));
     }
-    ServiceGroup ofClients = compose.ofClients();
+    ServiceGroup clientFacingGroup = compose.clientFacingGroup();
     if (compose.groups().size() == 1) {
-      text.line("nodes: " + names(ofClients), "the services that are its nodes");
-      port("", ofClients, true);
+      text.line("nodes: " + names(clientFacingGroup), "the services that are its nodes");
+      writePort("", clientFacingGroup, true);
       return;
     }
     text.line("roles:", "guessed from the names and images of the services");
@@ -100,10 +101,12 @@ public final class DescriptionDraft {
         case JOB -> text.line("    once: true", "guessed: it ends when it has done its work");
         case HELPER ->
             text.line("    faults: none", "guessed: a helper, which is started but never hit");
-        case GATEWAY, SERVER, COORDINATOR -> port("    ", group, group.equals(ofClients));
+        case GATEWAY, SERVER, COORDINATOR ->
+            writePort("    ", group, group.equals(clientFacingGroup));
       }
     }
-    text.line("clients: " + quoted(ofClients.name()), "guessed: the role that clients talk to");
+    text.line(
+        "clients: " + quoted(clientFacingGroup.name()), "guessed: the role that clients talk to");
   }
 
   private static String names(ServiceGroup group) {
@@ -112,12 +115,12 @@ public final class DescriptionDraft {
         .collect(Collectors.joining(", ", "[", "]"));
   }
 
-  /** Writes the port of a role, unless it is the first one of its service. */
-  private void port(String indent, ServiceGroup group, boolean isNeeded) {
+  /** Writes the client port of a role, unless it is the first port that its service lists. */
+  private void writePort(String indent, ServiceGroup group, boolean isNeeded) {
     Optional<String> port = group.port();
-    if (group.writtenPorts().isEmpty()
+    if (group.declaredPorts().isEmpty()
         ? !isNeeded
-        : port.equals(group.writtenPorts().stream().findFirst())) {
+        : port.equals(group.declaredPorts().stream().findFirst())) {
       return;
     }
     text.line(
@@ -127,9 +130,9 @@ public final class DescriptionDraft {
             : OPEN + "which port is for clients?");
   }
 
-  private void container(DockerfileFacts image, Optional<String> port) {
+  private void writeContainer(DockerfileFacts dockerfile, Optional<String> port) {
     text.line("build: .", "each server is a container from " + DockerfileFacts.NAME);
-    if (!image.startsServer()) {
+    if (!dockerfile.startsServer()) {
       text.line("command: ./store", OPEN + "what starts one server? The image starts nothing");
     }
     text.line(
@@ -137,13 +140,13 @@ public final class DescriptionDraft {
         port.isPresent() ? "the first that it exposes" : OPEN + "which port is for clients?");
     text.line("member: '{address}:{client}'");
     text.line("# environment: {PEERS: '{others}'}", OPEN + "how does a server learn its peers?");
-    if (!image.hasVolume()) {
+    if (!dockerfile.hasVolume()) {
       text.line("# data: [/var/lib/store]", OPEN + "where is the data? Faults of disks need that");
     }
   }
 
-  /** Writes requests as an example. */
-  public static void openRequests(DescriptionText text) {
+  /** Writes example read and write requests, marked as open questions. */
+  public static void writeExampleRequests(DescriptionText text) {
     text.line("read:", OPEN + "which request reads a key?");
     text.line("  http: GET http://{address}:{client}/{key}");
     text.line("  absent: 404");

@@ -7,18 +7,20 @@ import minos.store.description.StoreDescription;
 
 /** The lines of a store description that {@code minos init} writes. */
 public final class DescriptionText {
-  /** Begins a comment with a question that only the user can answer. */
-  public static final String OPEN = StoreDescription.OPEN;
+  /** The prefix of a comment with a question that only the user can answer. */
+  public static final String OPEN = StoreDescription.OPEN_QUESTION_PREFIX;
 
   private static final int COMMENT_COLUMN = 40;
 
   private final StringBuilder text = new StringBuilder();
 
-  /** Begins a part of a file. */
+  /** Creates an empty fragment, without the file header. */
   public DescriptionText() {}
 
   /**
-   * @param folder of the project, which gives the store its name
+   * Creates a description with its header and name.
+   *
+   * @param folder the project's folder, which gives the store its name
    */
   public DescriptionText(Path folder) {
     String name = String.valueOf(folder.getFileName()).replaceAll("[^\\p{L}\\p{N} ._-]", "-");
@@ -39,7 +41,7 @@ public final class DescriptionText {
     line(line + " ".repeat(Math.max(1, COMMENT_COLUMN - line.length())) + "# " + comment);
   }
 
-  /** Adds those of a request, as far as it has any. */
+  /** Adds the body and the headers of a request, unless they are empty. */
   public void bodyAndHeaders(String indent, String body, List<String> headers) {
     if (!body.isEmpty()) {
       line(indent + "body: " + quoted(body));
@@ -49,7 +51,7 @@ public final class DescriptionText {
     }
   }
 
-  /** Returns a value as YAML needs it. */
+  /** Quotes a value unless it is safe as a plain YAML scalar. */
   public static String quoted(String value) {
     if (value.matches("(?!null$|.*(: | #))[\\p{L}./].*[^ :]")) {
       return value;

@@ -19,11 +19,11 @@ record DockerfileFacts(List<String> ports, boolean hasVolume, boolean startsServ
   private static final Pattern INSTRUCTION = Pattern.compile("\\s*([A-Za-z]+)\\s+(.*)");
   private static final Pattern VARIABLE = Pattern.compile("\\$\\{?(\\w+)(?::-([^}]*))?\\}?");
 
-  static DockerfileFacts of(String text) {
+  static DockerfileFacts of(String dockerfile) {
     List<String> ports = new ArrayList<>();
     boolean hasVolume = false;
     boolean startsServer = false;
-    for (String each : text.lines().toList()) {
+    for (String each : dockerfile.lines().toList()) {
       Matcher line = INSTRUCTION.matcher(each);
       if (!line.matches()) {
         continue;
@@ -35,7 +35,7 @@ record DockerfileFacts(List<String> ports, boolean hasVolume, boolean startsServ
           hasVolume = false;
           startsServer = false;
         }
-        case "EXPOSE" -> ports.addAll(numbers(line.group(2), text));
+        case "EXPOSE" -> ports.addAll(tcpPorts(line.group(2), dockerfile));
         case "VOLUME" -> hasVolume = true;
         case "CMD", "ENTRYPOINT" -> startsServer = true;
         default -> {}
@@ -44,24 +44,24 @@ record DockerfileFacts(List<String> ports, boolean hasVolume, boolean startsServ
     return new DockerfileFacts(List.copyOf(ports), hasVolume, startsServer);
   }
 
-  /** Returns the numbers of the TCP ports in a text such as {@code 8080/tcp ${PORT}}. */
-  private static List<String> numbers(String words, String text) {
-    return List.of(words.split("\\s+")).stream()
+  /** Returns the TCP port numbers in a string such as {@code 8080/tcp ${PORT}}. */
+  private static List<String> tcpPorts(String exposeArguments, String dockerfile) {
+    return List.of(exposeArguments.split("\\s+")).stream()
         .filter(word -> !word.endsWith("/udp"))
-        .map(word -> filled(word.replace("/tcp", ""), text))
+        .map(word -> expandVariable(word.replace("/tcp", ""), dockerfile))
         .filter(word -> word.matches("\\d{1,5}"))
         .toList();
   }
 
   /** Returns the word or, if it is a variable, the value that ENV or ARG gives to it. */
-  private static String filled(String word, String text) {
+  private static String expandVariable(String word, String dockerfile) {
     Matcher variable = VARIABLE.matcher(word);
     if (!variable.matches()) {
       return word;
     }
     Matcher value =
         Pattern.compile("(?m)^\\s*(?:ENV|ARG)\\s.*?\\b" + variable.group(1) + "[= ]\"?(\\d+)")
-            .matcher(text);
+            .matcher(dockerfile);
     return value.find() ? value.group(1) : String.valueOf(variable.group(2));
   }
 }

@@ -18,7 +18,7 @@ public record DocumentedCommands(Path folder) {
   private static final int FIRST_PORT = 5000;
   private static final int PORT_STEP = 100;
 
-  /** A usual way to start a program, or a program with something like a port. */
+  /** Matches a common start command, or a command with an argument that looks like a port. */
   private static final Pattern START =
       Pattern.compile(
           "(\\w+=\\S+ +)*(\\S*(start|run|cluster)\\S*\\.sh|npm start|(go|cargo) run|\\S+ --?config"
@@ -34,7 +34,10 @@ public record DocumentedCommands(Path folder) {
         .toList();
   }
 
-  /** What may start servers, and then the {@code curl} and {@code grpcurl} commands. */
+  /**
+   * Returns the commands that may start servers, followed by the {@code curl} and {@code grpcurl}
+   * commands.
+   */
   public List<String> find() throws IOException {
     List<String> lines = new ArrayList<>();
     for (String name : List.of("README.md", "README", "README.rst", "README.txt", "readme.md")) {

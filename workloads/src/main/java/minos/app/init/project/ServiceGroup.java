@@ -15,9 +15,9 @@ import minos.store.compose.ComposeFile;
 import minos.store.compose.ComposeService;
 
 /**
- * Services of a compose file that most likely do the same, with a guess at what that is.
+ * Services of a compose file that most likely have the same role, with a guess at its kind.
  *
- * @param name for their role
+ * @param name the name of the role
  */
 record ServiceGroup(String name, List<ComposeService> services, Kind kind) {
   /**
@@ -38,10 +38,7 @@ record ServiceGroup(String name, List<ComposeService> services, Kind kind) {
           ".*(zoo|keeper|etcd|consul|sentinel|controller|meta|cfg|config|coordinator|\\b(pd|zk|zero|yb)\\b(?!-tserver)).*");
   private static final Pattern GATEWAY = Pattern.compile("(mongos|tidb|vtgate|.*router|.*gateway)");
 
-  /**
-   * The ports for clients, by a word in the name of the service or of the image; the first one that
-   * is found counts.
-   */
+  /** Default client ports, by a word in the name of the service or image; the first match wins. */
   private static final List<String> PORTS =
       List.of(
           "sentinel 26379",
@@ -67,7 +64,7 @@ record ServiceGroup(String name, List<ComposeService> services, Kind kind) {
           "elasticsearch 9200",
           "clickhouse 8123");
 
-  /** In the order in which clients are more likely to talk to them. */
+  /** The kinds of roles, beginning with the kind that clients most likely connect to. */
   enum Kind {
     GATEWAY,
     SERVER,
@@ -78,7 +75,7 @@ record ServiceGroup(String name, List<ComposeService> services, Kind kind) {
 
   static List<ServiceGroup> of(ComposeFile file) {
     Map<List<Object>, List<ComposeService>> groups =
-        file.started(List.of()).stream()
+        file.startedServices(List.of()).stream()
             .collect(
                 Collectors.groupingBy(
                     service ->
@@ -88,7 +85,7 @@ record ServiceGroup(String name, List<ComposeService> services, Kind kind) {
                     LinkedHashMap::new,
                     Collectors.toList()));
     boolean hasCluster =
-        groups.values().stream().anyMatch(group -> ComposeFile.containers(group) > 1);
+        groups.values().stream().anyMatch(group -> ComposeFile.containerCount(group) > 1);
     Set<String> names = new HashSet<>(List.of("env", "var"));
     List<ServiceGroup> all = new ArrayList<>();
     for (List<ComposeService> group : groups.values()) {
@@ -123,48 +120,48 @@ record ServiceGroup(String name, List<ComposeService> services, Kind kind) {
   private static Kind kind(ComposeFile file, List<ComposeService> group, boolean hasCluster) {
     ComposeService first = group.getFirst();
     String stem = stem(first.name());
-    String words = (stem + " " + imageName(first)).replace('_', ' ');
+    String nameAndImage = (stem + " " + imageName(first)).replace('_', ' ');
     if (isJob(file, first)) {
       return Kind.JOB;
     }
-    if (TOOL.matcher(words).matches()) {
+    if (TOOL.matcher(nameAndImage).matches()) {
       return Kind.HELPER;
     }
     if (GATEWAY.matcher(stem).matches()) {
       return Kind.GATEWAY;
     }
-    if (COORDINATOR.matcher(words).matches()) {
+    if (COORDINATOR.matcher(nameAndImage).matches()) {
       return Kind.COORDINATOR;
     }
-    return ComposeFile.containers(group) > 1 || !hasCluster || usualPort(first).isPresent()
+    return ComposeFile.containerCount(group) > 1 || !hasCluster || defaultPort(first).isPresent()
         ? Kind.SERVER
         : Kind.HELPER;
   }
 
-  boolean isHit() {
+  boolean isFaultTarget() {
     return kind != Kind.HELPER && kind != Kind.JOB;
   }
 
   int containers() {
-    return ComposeFile.containers(services);
+    return ComposeFile.containerCount(services);
   }
 
   /**
-   * The port that stores of this name have for clients, unless the service has only others; else
-   * its first one.
+   * The default client port for a store of this name, unless the service lists only other ports;
+   * otherwise its first listed port.
    */
   Optional<String> port() {
-    Optional<String> usual = usualPort(services.getFirst());
-    return usual
-        .filter(port -> writtenPorts().isEmpty() || writtenPorts().contains(port))
-        .or(() -> writtenPorts().stream().findFirst());
+    Optional<String> defaultPort = defaultPort(services.getFirst());
+    return defaultPort
+        .filter(port -> declaredPorts().isEmpty() || declaredPorts().contains(port))
+        .or(() -> declaredPorts().stream().findFirst());
   }
 
-  List<String> writtenPorts() {
+  List<String> declaredPorts() {
     return services.getFirst().network().ports().stream().map(String::valueOf).toList();
   }
 
-  private static Optional<String> usualPort(ComposeService service) {
+  private static Optional<String> defaultPort(ComposeService service) {
     return Stream.of(service.name(), imageName(service))
         .flatMap(name ->
             PORTS.stream()

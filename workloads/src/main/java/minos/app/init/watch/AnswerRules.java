@@ -24,12 +24,15 @@ import minos.store.request.TextTemplate;
 import minos.text.Base64Text;
 
 /**
- * Writes a request with its rules, from the answers that a probe got. A wrong rule makes a correct
- * store look wrong, so a doubtful one is only a comment.
+ * Writes a request and the rules that classify its answers, derived from the answers to a probe. A
+ * wrong rule makes a correct store look wrong, so a doubtful rule is commented out.
  */
 record AnswerRules(ExampleRequest request, DescriptionText text) {
 
-  /** The word before the value and the sign after it; the rest of an answer may vary. */
+  /**
+   * Matches the value with the word before it and the character after it; the rest of an answer may
+   * vary.
+   */
   private static final Pattern AROUND_VALUE =
       Pattern.compile("(\\{key}|[A-Za-z]*)[\\p{Punct} ]*" + VALUE + "( *[^\\s\\d])?");
 
@@ -38,48 +41,54 @@ record AnswerRules(ExampleRequest request, DescriptionText text) {
       "(?i).*((no[tn]?|wrong)[ _]?(the |a )?(leader|primary)|follower|is_?leader.*false).*";
 
   private static final String SUCCESS = "(?i).*(\\bok|success|true|commit|done).*";
-  private static final List<String> ERRORS =
+  private static final List<String> ERROR_WORDS =
       List.of("error", "fail", "false", "timeout", "timed out", "refused");
 
-  /** A rule for absent keys that no error is likely to fit. */
+  /** Matches rules for absent keys that are unlikely to match an error, too. */
   private static final String ABSENCE = "(?i).*(404|found|exist|no.?(such|key)|nil|null|none).*";
 
-  /** The names of fields that tell how a request went. */
-  private static final String FLAG =
+  /** Matches the names of fields that report success or failure. */
+  private static final String STATUS_FIELD_REGEX =
       "(?i)ok|.*(succe|found|exist|err|status|code|(is|not|wrong)_?leader).*";
 
   /**
-   * @param answers for a key with a value, the leader's first
+   * Writes the read request and its rules.
+   *
+   * @param answers the answers for a key that has a value, the leader's first
    */
   void describeRead(List<Answer> answers, long key, Answer absent, long absentKey) {
     request.describe(text, "  ", "{address}:{client}");
-    Answer found = answers.getFirst();
-    String place =
-        describeValue(found, key)
+    Answer valueAnswer = answers.getFirst();
+    String valuePointer =
+        describeValue(valueAnswer, key)
             .replace("" + key, "" + absentKey)
             .replace(TextTemplate.BASE64, "");
-    List<String> ofSuccess = commonFlags(answers.stream().filter(RequestProbe::hasValue).toList());
-    if (!ofSuccess.isEmpty()) {
-      text.line("  ok: " + withFlags(found, ofSuccess), "errors may have such a status, too");
-    } else if (request instanceof ClientCommand && found.text().strip().equals(VALUE)) {
+    List<String> successFlags =
+        commonFlags(answers.stream().filter(RequestProbe::hasValue).toList());
+    if (!successFlags.isEmpty()) {
+      text.line(
+          "  ok: " + flagsRule(valueAnswer, successFlags), "errors may have such a status, too");
+    } else if (request instanceof ClientCommand && valueAnswer.text().strip().equals(VALUE)) {
       text.line(
           "  ok: {status: 0, lacks: '(?i)\\b(err(or)?|warn(ing)?|failed|time(d )?out|refused)\\b'}",
           "any other output counts as the value");
     }
     Optional<Answer> refusal =
         answers.stream()
-            .filter(it -> !RequestProbe.hasValue(it) && it.status() != RequestProbe.SILENT)
+            .filter(
+                it -> !RequestProbe.hasValue(it) && it.status() != RequestProbe.NO_ANSWER_STATUS)
             .findFirst();
-    Optional<Answer> likeAbsent = refusal.filter(it -> it.status() == absent.status());
-    boolean isAmbiguous = likeAbsent.filter(it -> whole(it).equals(whole(absent))).isPresent();
-    JsonNode value = json(absent).at(place);
+    Optional<Answer> sameStatusRefusal = refusal.filter(it -> it.status() == absent.status());
+    boolean isAmbiguous =
+        sameStatusRefusal.filter(it -> exactRule(it).equals(exactRule(absent))).isPresent();
+    JsonNode value = json(absent).at(valuePointer);
     boolean isEmpty =
         isSuccess(absent)
-            && flags(absent).containsAll(ofSuccess)
+            && flags(absent).containsAll(successFlags)
             && (value.isNull() || (value.isTextual() && value.asText().isBlank()));
     // An empty value means "absent" anyway.
-    if (!isEmpty && absent.status() != RequestProbe.SILENT) {
-      String rule = absence(absent, found, likeAbsent.filter(any -> !isAmbiguous));
+    if (!isEmpty && absent.status() != RequestProbe.NO_ANSWER_STATUS) {
+      String rule = absenceRule(absent, valueAnswer, sameStatusRefusal.filter(any -> !isAmbiguous));
       String doubt = rule.matches(ABSENCE) ? "" : OPEN + "does an error never look like this? ";
       text.line("  absent: " + rule, doubt + "For an absent key, the store " + absent);
     }
@@ -89,12 +98,14 @@ record AnswerRules(ExampleRequest request, DescriptionText text) {
               .formatted(OPEN, refusal.orElseThrow()));
     } else {
       refusal
-          .flatMap(it -> distinguishing(it, List.of(found, absent)))
+          .flatMap(it -> distinguishingRule(it, List.of(valueAnswer, absent)))
           .ifPresent(rule -> text.line("  fail: " + rule, "a follower " + refusal.orElseThrow()));
     }
   }
 
   /**
+   * Writes the write request and its rules.
+   *
    * @param written the answers to writes that took effect, the leader's first
    */
   void describeWrite(List<Answer> written, List<Answer> refused) {
@@ -108,12 +119,12 @@ record AnswerRules(ExampleRequest request, DescriptionText text) {
     }
     Answer success = written.getFirst();
     Optional<Answer> refusal =
-        refused.stream().filter(it -> it.status() != RequestProbe.SILENT).findFirst();
-    success(written.stream().filter(this::isSuccess).toList(), refusal.filter(this::isSuccess))
+        refused.stream().filter(it -> it.status() != RequestProbe.NO_ANSWER_STATUS).findFirst();
+    successRule(written.stream().filter(this::isSuccess).toList(), refusal.filter(this::isSuccess))
         .ifPresent(
             rule -> text.line("  ok: " + rule, "after any other answer, the outcome is unknown"));
     refusal
-        .flatMap(it -> distinguishing(it, List.of(success)))
+        .flatMap(it -> distinguishingRule(it, List.of(success)))
         .ifPresent(rule ->
             text.line(
                 (rule.matches(NOT_LEADER) ? "  " : "  # ") + "fail: " + rule,
@@ -123,52 +134,57 @@ record AnswerRules(ExampleRequest request, DescriptionText text) {
   }
 
   /** Many clients and gRPC services report their errors with the status of a success. */
-  private Optional<String> success(List<Answer> written, Optional<Answer> refusal) {
+  private Optional<String> successRule(List<Answer> written, Optional<Answer> refusal) {
     if (written.isEmpty()) {
       return Optional.empty();
     }
     Answer first = written.getFirst();
     List<String> flags = commonFlags(written);
     if (!flags.isEmpty() && refusal.filter(it -> flags(it).containsAll(flags)).isEmpty()) {
-      return Optional.of(withFlags(first, flags));
+      return Optional.of(flagsRule(first, flags));
     }
     if (refusal.isPresent()) {
-      return distinguishing(first, List.of(refusal.get())).or(() -> Optional.of(whole(first)));
+      return distinguishingRule(first, List.of(refusal.get()))
+          .or(() -> Optional.of(exactRule(first)));
     }
-    boolean isSteady = written.stream().map(this::whole).distinct().count() == 1;
-    if (isSteady && first.text().strip().matches("[^\\d\\n]{1,40}")) {
-      return Optional.of(whole(first));
+    boolean areIdentical = written.stream().map(this::exactRule).distinct().count() == 1;
+    if (areIdentical && first.text().strip().matches("[^\\d\\n]{1,40}")) {
+      return Optional.of(exactRule(first));
     }
-    return request instanceof ClientCommand
-        ? Optional.of(withoutErrors(written))
-        : Optional.empty();
+    return request instanceof ClientCommand ? Optional.of(noErrorRule(written)) : Optional.empty();
   }
 
   /**
-   * For a client whose output varies: a word of success that it always prints, and no word of an
-   * error.
+   * A rule for a client whose output varies: it requires a success word that the client always
+   * prints, and forbids error words.
    */
-  private static String withoutErrors(List<Answer> written) {
+  private static String noErrorRule(List<Answer> written) {
     String has =
         phrases(written.getFirst())
             .filter(it ->
-                it.matches(SUCCESS) && written.stream().allMatch(each -> all(each).contains(it)))
+                it.matches(SUCCESS)
+                    && written.stream().allMatch(each -> fullOutput(each).contains(it)))
             .findFirst()
             .map("has: '\\b%s\\b', "::formatted)
             .orElse("");
     String lacks =
-        ERRORS.stream()
+        ERROR_WORDS.stream()
             .filter(word ->
-                written.stream().noneMatch(it -> all(it).toLowerCase(Locale.ROOT).contains(word)))
+                written.stream()
+                    .noneMatch(it -> fullOutput(it).toLowerCase(Locale.ROOT).contains(word)))
             .collect(Collectors.joining("|"));
     return "{status: 0, %slacks: '(?i)%s'}".formatted(has, lacks);
   }
 
-  /** Returns its JSON pointer; empty if it has none. */
-  private String describeValue(Answer found, long key) {
-    Optional<String> pointer = pointer(json(found));
-    Matcher around = AROUND_VALUE.matcher(found.text().replace("" + key, "{key}"));
-    if (pointer.isEmpty() && found.text().lines().anyMatch(line -> line.strip().equals(VALUE))) {
+  /**
+   * Writes where an answer contains the value, and returns the value's JSON pointer; empty if there
+   * is none.
+   */
+  private String describeValue(Answer valueAnswer, long key) {
+    Optional<String> pointer = pointer(json(valueAnswer));
+    Matcher around = AROUND_VALUE.matcher(valueAnswer.text().replace("" + key, "{key}"));
+    if (pointer.isEmpty()
+        && valueAnswer.text().lines().anyMatch(line -> line.strip().equals(VALUE))) {
       text.line(
           "  # "
               + OPEN
@@ -176,9 +192,11 @@ record AnswerRules(ExampleRequest request, DescriptionText text) {
               + " value");
     } else if (pointer.isEmpty() && around.find()) {
       text.line(
-          "  value: " + quoted(around.group().replace(VALUE, "{value}")), "the store " + found);
+          "  value: " + quoted(around.group().replace(VALUE, "{value}")),
+          "the store " + valueAnswer);
     } else if (pointer.isEmpty()) {
-      text.line("  # value: /value", OPEN + "where is " + VALUE + " in what the store " + found);
+      text.line(
+          "  # value: /value", OPEN + "where is " + VALUE + " in what the store " + valueAnswer);
     } else if (!pointer.get().isEmpty()) {
       text.line("  value: " + quoted(pointer.get().replace("" + key, "{key}")));
     }
@@ -186,22 +204,24 @@ record AnswerRules(ExampleRequest request, DescriptionText text) {
   }
 
   /**
-   * Only "not found" describes it alone, if no refusal has that status; other errors share theirs.
+   * Returns the rule for an absent key. The status alone suffices only if it is "not found" and no
+   * refusal has it; any other status is shared with errors.
    */
-  private String absence(Answer absent, Answer found, Optional<Answer> refusal) {
+  private String absenceRule(Answer absent, Answer valueAnswer, Optional<Answer> refusal) {
     String status = request.statusName(absent.status());
     if (refusal.isEmpty() && List.of("404", "NOT_FOUND").contains(status)) {
       return status;
     }
-    List<Answer> rivals = Stream.concat(Stream.of(found), refusal.stream()).toList();
+    List<Answer> otherAnswers = Stream.concat(Stream.of(valueAnswer), refusal.stream()).toList();
     List<String> flags = flags(absent);
-    boolean isNamed = phrases(absent).anyMatch(it -> it.matches("(?i).*no.*(found|exist).*"));
-    if (!isNamed && rivals.stream().noneMatch(it -> flags(it).containsAll(flags))) {
-      return withFlags(absent, flags);
+    boolean mentionsAbsence =
+        phrases(absent).anyMatch(it -> it.matches("(?i).*no.*(found|exist).*"));
+    if (!mentionsAbsence && otherAnswers.stream().noneMatch(it -> flags(it).containsAll(flags))) {
+      return flagsRule(absent, flags);
     }
     // Protobuf's JSON leaves out an optional field that is not set, such as the value.
     Optional<String> withoutField =
-        json(found)
+        json(valueAnswer)
             .propertyStream()
             .map(Map.Entry::getKey)
             .filter(it -> refusal.isEmpty() && json(absent).isObject() && !json(absent).has(it))
@@ -211,21 +231,22 @@ record AnswerRules(ExampleRequest request, DescriptionText text) {
         Optional.of(rule(absent, "\\[]"))
             .filter(any ->
                 absent.text().contains("[]")
-                    && rivals.stream().noneMatch(it -> it.text().contains("[]")));
-    return distinguishing(absent, rivals)
+                    && otherAnswers.stream().noneMatch(it -> it.text().contains("[]")));
+    return distinguishingRule(absent, otherAnswers)
         .or(() -> emptyList)
         .or(() -> withoutField)
         .or(() -> lineWithKey(absent))
-        .orElse(whole(absent));
+        .orElse(exactRule(absent));
   }
 
   /**
-   * A rule that fits an answer and none of some others: its status with words or a flag that they
-   * lack, those about the leader first.
+   * A rule that matches one answer but none of the others: its status, plus a phrase or flag that
+   * the others lack. Phrases about the leader are preferred.
    */
-  private Optional<String> distinguishing(Answer answer, List<Answer> others) {
+  private Optional<String> distinguishingRule(Answer answer, List<Answer> others) {
     Stream<String> words =
-        phrases(answer).filter(it -> others.stream().noneMatch(other -> all(other).contains(it)));
+        phrases(answer)
+            .filter(it -> others.stream().noneMatch(other -> fullOutput(other).contains(it)));
     Stream<String> flags =
         flags(answer).stream()
             .filter(it ->
@@ -253,18 +274,21 @@ record AnswerRules(ExampleRequest request, DescriptionText text) {
         .map(it -> rule(answer, "(?m)" + Pattern.quote(it.group(1)) + "$"));
   }
 
-  /** Fits only this answer, with any key in place of a probe's, and any leader or term. */
-  private String whole(Answer answer) {
-    String same =
+  /**
+   * A rule that matches exactly this answer, except that the key, the leader and the term may
+   * differ.
+   */
+  private String exactRule(Answer answer) {
+    String answerRegex =
         Pattern.quote(answer.text().strip())
             .replaceAll(RequestProbe.ANY_KEY, "\\\\E\\\\d+\\\\Q")
             .replaceAll("(?i)((?:leader|term)[a-z_]*\\W+[a-z-]*)\\d+", "$1\\\\E\\\\d+\\\\Q");
     return answer.text().isBlank()
         ? "{status: %s, lacks: '\\S'}".formatted(request.statusName(answer.status()))
-        : rule(answer, "^\\s*" + same + "\\s*$");
+        : rule(answer, "^\\s*" + answerRegex + "\\s*$");
   }
 
-  private String withFlags(Answer answer, List<String> flags) {
+  private String flagsRule(Answer answer, List<String> flags) {
     return rule(answer, String.join(".*", flags));
   }
 
@@ -280,7 +304,7 @@ record AnswerRules(ExampleRequest request, DescriptionText text) {
     return json(answer)
         .propertyStream()
         .filter(it ->
-            it.getKey().matches(FLAG)
+            it.getKey().matches(STATUS_FIELD_REGEX)
                 && it.getKey().matches("\\w+")
                 && it.getValue().toString().matches("true|false|null|\\d{1,3}|\"[A-Za-z_ ]*\""))
         .map(it -> "\"%s\": *%s".formatted(it.getKey(), it.getValue()))
@@ -295,15 +319,17 @@ record AnswerRules(ExampleRequest request, DescriptionText text) {
         .toList();
   }
 
-  /** Its words, without those in Base64 or in names such as {@code node2}. */
+  /**
+   * The phrases of an answer, without letters inside Base64 or inside names such as {@code node2}.
+   */
   private static Stream<String> phrases(Answer answer) {
     return Pattern.compile("\\b[A-Za-z_][A-Za-z_ ]*[A-Za-z]\\b")
-        .matcher(all(answer))
+        .matcher(fullOutput(answer))
         .results()
         .map(MatchResult::group);
   }
 
-  private static String all(Answer answer) {
+  private static String fullOutput(Answer answer) {
     return answer.text() + "\n" + answer.errors();
   }
 

@@ -15,6 +15,8 @@ import minos.store.request.TextTemplate;
 record ClientCommand(String text) implements ExampleRequest {
 
   /**
+   * Parses a command line.
+   *
    * @throws IllegalArgumentException if a quotation mark is not closed
    */
   static ClientCommand of(String command) {
@@ -32,15 +34,15 @@ record ClientCommand(String text) implements ExampleRequest {
   }
 
   /**
-   * A list of servers becomes one, so that Minos chooses the node, and the client has no other to
-   * retry.
+   * Replaces a list of servers with a single server, so that Minos chooses the node, and the client
+   * cannot retry on another.
    */
   @Override
-  public ClientCommand forAnyOf(List<Integer> ports) {
+  public ClientCommand withPortPlaceholder(List<Integer> ports) {
     String port = PlaceholderFinder.anyOf(ports);
     String server = LOCAL_HOST + ":" + port;
     return new ClientCommand(
-        text.replaceAll(server + "([,; ](\\w+://)?" + server + ")*", PROBED)
+        text.replaceAll(server + "([,; ](\\w+://)?" + server + ")*", PROBE_ADDRESS)
             .replaceAll(port + "(," + port + ")*", "{client}"));
   }
 
@@ -49,9 +51,9 @@ record ClientCommand(String text) implements ExampleRequest {
     return new ClientCommand(other);
   }
 
-  /** Without the program, its files, the names of options, and the server. */
+  /** Omits the program, its files, the option names, and the server address. */
   @Override
-  public List<String> parts() {
+  public List<String> candidateTokens() {
     return CommandSplitter.of(text).stream()
         .skip(1)
         .map(word -> word.replaceFirst("^-[\\w.-]+", "").replaceAll("\\S*\\{client}|\\\\[rn]", " "))
@@ -66,7 +68,7 @@ record ClientCommand(String text) implements ExampleRequest {
   private String command() {
     boolean needsShell =
         text.replaceAll("'[^']*'|\\|base64}", "").matches("(?s)\\w+=.*|.*[|&;<>$`].*");
-    return needsShell ? ShellText.words(List.of("bash", "-c", text)) : text;
+    return needsShell ? ShellText.quoteAll(List.of("bash", "-c", text)) : text;
   }
 
   @Override
@@ -77,6 +79,6 @@ record ClientCommand(String text) implements ExampleRequest {
 
   @Override
   public void describe(DescriptionText lines, String indent, String server) {
-    lines.line(indent + "command: " + quoted(command().replace(PROBED, server)));
+    lines.line(indent + "command: " + quoted(command().replace(PROBE_ADDRESS, server)));
   }
 }

@@ -20,7 +20,7 @@ import minos.text.Base64Text;
 /**
  * The request that a curl command sends to this machine.
  *
- * @param path with the query
+ * @param path the path, including the query
  * @param body empty for none
  */
 record CurlCommand(String method, int port, String path, List<String> headers, String body)
@@ -39,7 +39,9 @@ record CurlCommand(String method, int port, String path, List<String> headers, S
   private static final String SHORT_WITH_VALUE = "XHdubAmowD";
 
   /**
-   * @throws IllegalArgumentException with one line if Minos would send something else
+   * Parses the arguments of curl.
+   *
+   * @throws IllegalArgumentException with a one-line message if Minos cannot send the same request
    */
   static CurlCommand of(ToolArguments arguments) {
     Options options = new Options();
@@ -64,31 +66,31 @@ record CurlCommand(String method, int port, String path, List<String> headers, S
 
     void add(String word, ToolArguments rest) {
       switch (word) {
-        case "-X", "--request" -> method = rest.value();
+        case "-X", "--request" -> method = rest.nextValue();
         case "-G", "--get" -> hasDataInQuery = true;
-        case "-H", "--header" -> headers.add(rest.value());
-        case "-A", "--user-agent" -> headers.add("User-Agent: " + rest.value());
-        case "-b", "--cookie" -> headers.add("Cookie: " + rest.value());
+        case "-H", "--header" -> headers.add(rest.nextValue());
+        case "-A", "--user-agent" -> headers.add("User-Agent: " + rest.nextValue());
+        case "-b", "--cookie" -> headers.add("Cookie: " + rest.nextValue());
         case "-u", "--user" ->
-            headers.add("Authorization: Basic " + Base64Text.encode(rest.value()));
-        case "-d", "--data", "--data-binary", "--json" -> data.add(rest.data(word));
-        case "--data-raw" -> data.add(rest.value());
+            headers.add("Authorization: Basic " + Base64Text.encode(rest.nextValue()));
+        case "-d", "--data", "--data-binary", "--json" -> data.add(rest.nextBody(word));
+        case "--data-raw" -> data.add(rest.nextValue());
         case "--data-urlencode" ->
             data.add(
-                URLEncoder.encode(rest.data(word), StandardCharsets.UTF_8)
+                URLEncoder.encode(rest.nextBody(word), StandardCharsets.UTF_8)
                     .replaceFirst("%3D", "="));
-        case "--url" -> url = rest.value();
+        case "--url" -> url = rest.nextValue();
         default -> addOther(word, rest);
       }
     }
 
     private void addOther(String word, ToolArguments rest) {
       if (IGNORED_WITH_VALUE.matcher(word).matches()) {
-        String unused = rest.value();
+        String unused = rest.nextValue();
       } else if (URL.matcher(word).matches()) {
         url = word;
       } else if (word.startsWith("-") && !IGNORED.matcher(word).matches()) {
-        throw ToolArguments.unknown(word);
+        throw ToolArguments.unknownOption(word);
       }
     }
 
@@ -108,9 +110,13 @@ record CurlCommand(String method, int port, String path, List<String> headers, S
           && headers.stream().noneMatch(it -> it.matches("(?i)content-type:.*"))) {
         headers.add("Content-Type: application/x-www-form-urlencoded");
       }
-      String usual = body.isEmpty() ? "GET" : "POST";
+      String defaultMethod = body.isEmpty() ? "GET" : "POST";
       return new CurlCommand(
-          method.isEmpty() ? usual : method, Integer.parseInt(local.group(1)), path, headers, body);
+          method.isEmpty() ? defaultMethod : method,
+          Integer.parseInt(local.group(1)),
+          path,
+          headers,
+          body);
     }
   }
 
@@ -121,17 +127,17 @@ record CurlCommand(String method, int port, String path, List<String> headers, S
 
   @Override
   public String text() {
-    return String.join(BREAK, String.join("\n", headers), path, body);
+    return String.join(PART_SEPARATOR, String.join("\n", headers), path, body);
   }
 
   @Override
   public CurlCommand withText(String other) {
-    String[] parts = other.split(BREAK, -1);
+    String[] parts = other.split(PART_SEPARATOR, -1);
     return new CurlCommand(method, port, parts[1], parts[0].lines().toList(), parts[2]);
   }
 
   @Override
-  public List<String> parts() {
+  public List<String> candidateTokens() {
     return ExampleRequest.split(path + "/" + body);
   }
 
@@ -139,9 +145,9 @@ record CurlCommand(String method, int port, String path, List<String> headers, S
   public RequestTemplate template() {
     return new RequestTemplate.Http(
         method,
-        new TextTemplate("http://" + PROBED + path),
+        new TextTemplate("http://" + PROBE_ADDRESS + path),
         Optional.of(body).filter(it -> !it.isEmpty()).map(TextTemplate::new),
-        ExampleRequest.byName(headers));
+        ExampleRequest.headersByName(headers));
   }
 
   @Override

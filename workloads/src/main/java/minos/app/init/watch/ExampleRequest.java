@@ -16,14 +16,16 @@ import minos.store.request.TextTemplate;
 sealed interface ExampleRequest permits CurlCommand, GrpcurlCommand, ClientCommand {
   String LOCAL_HOST = "(?:localhost|127\\.0\\.0\\.1|0\\.0\\.0\\.0)";
 
-  /** The server of a request while it is probed. */
-  String PROBED = "127.0.0.1:{client}";
+  /** The server address in a request during the probe. */
+  String PROBE_ADDRESS = "127.0.0.1:{client}";
 
   /** Separates the parts of {@link #text}. */
-  String BREAK = "\0";
+  String PART_SEPARATOR = "\0";
 
   /**
-   * @param option {@code --write} or {@code --read}
+   * Parses a curl, grpcurl or client command.
+   *
+   * @param option {@code --write} or {@code --read}, for error messages
    */
   static ExampleRequest of(String option, String command, Path project) throws BadArguments {
     try {
@@ -37,25 +39,25 @@ sealed interface ExampleRequest permits CurlCommand, GrpcurlCommand, ClientComma
     }
   }
 
-  /** The port to which it goes; empty if it names none. */
+  /** The destination port of the request; empty if it names none. */
   OptionalInt portAmong(List<Integer> listening);
 
   /** A copy that can go to each of these ports. */
-  default ExampleRequest forAnyOf(List<Integer> ports) {
+  default ExampleRequest withPortPlaceholder(List<Integer> ports) {
     return this;
   }
 
-  /** All that may have a key, a value or an id. */
+  /** The parts of the request that may contain a key, a value or an id, as one string. */
   String text();
 
   ExampleRequest withText(String other);
 
   /** The words that may be a key or a value. */
-  List<String> parts();
+  List<String> candidateTokens();
 
   /** Replaces the last occurrence of a part, which in {@code {"key": "key"}} is the key. */
-  default ExampleRequest with(String part, String placeholder) {
-    // The padding of Base64 goes with it.
+  default ExampleRequest withPlaceholder(String part, String placeholder) {
+    // Base64 padding is replaced together with the part.
     String padding = placeholder.contains(TextTemplate.BASE64) ? "=*" : "";
     String last =
         "(?s)(.*)(?<![\\w-])"
@@ -72,7 +74,7 @@ sealed interface ExampleRequest permits CurlCommand, GrpcurlCommand, ClientComma
         .toList();
   }
 
-  static Map<String, String> byName(List<String> headers) {
+  static Map<String, String> headersByName(List<String> headers) {
     return headers.stream()
         .map(it -> it.split(":\\s*", 2))
         .collect(Collectors.toMap(it -> it[0], it -> it[it.length - 1], (one, other) -> other));
@@ -80,13 +82,15 @@ sealed interface ExampleRequest permits CurlCommand, GrpcurlCommand, ClientComma
 
   RequestTemplate template();
 
-  /** A status as a description has it. */
+  /** The name of a status in a store description. */
   default String statusName(int status) {
     return String.valueOf(status);
   }
 
   /**
-   * @param server its address and port
+   * Writes this request to a description.
+   *
+   * @param server the server's address and port
    */
   void describe(DescriptionText text, String indent, String server);
 }

@@ -39,12 +39,14 @@ record GrpcurlCommand(
       Pattern.compile(LOCAL_HOST + "?:(\\d{1,5}) ([\\w.]+)[./](\\w+)");
 
   /**
-   * @throws IllegalArgumentException with one line if Minos would send something else
+   * Parses the arguments of grpcurl.
+   *
+   * @throws IllegalArgumentException with a one-line message if Minos cannot send the same request
    */
   static GrpcurlCommand of(ToolArguments arguments, Path project) {
     Map<String, List<String>> options = options(arguments);
-    Function<String, List<String>> all = name -> options.getOrDefault(name, List.of());
-    Matcher call = CALL.matcher(String.join(" ", all.apply("")));
+    Function<String, List<String>> valuesOf = name -> options.getOrDefault(name, List.of());
+    Matcher call = CALL.matcher(String.join(" ", valuesOf.apply("")));
     if (!call.matches()) {
       throw new IllegalArgumentException(
           "expected a call on this machine, such as 'localhost:50051 kv.KV/Get'");
@@ -55,7 +57,7 @@ record GrpcurlCommand(
               + " yourself");
     }
     String method = call.group(2) + "/" + call.group(3);
-    List<String> protos = protos(all.apply("-proto"), all.apply("-import-path"), project);
+    List<String> protos = protos(valuesOf.apply("-proto"), valuesOf.apply("-import-path"), project);
     try {
       return new GrpcurlCommand(
           Integer.parseInt(call.group(1)),
@@ -65,15 +67,16 @@ record GrpcurlCommand(
               ? Optional.empty()
               : Optional.of(
                   new ProtoFiles(protos.stream().map(project::resolve).toList()).method(method)),
-          all.apply("-H"),
-          String.join("", all.apply("-d")));
+          valuesOf.apply("-H"),
+          String.join("", valuesOf.apply("-d")));
     } catch (IOException e) {
       throw new IllegalArgumentException("cannot read " + e.getMessage(), e);
     }
   }
 
   /**
-   * The values by option; other words have the empty name. Go takes {@code --d=x} for {@code -d x}.
+   * The values of each option; positional arguments have the empty name. Go treats {@code --d=x} as
+   * {@code -d x}.
    */
   private static Map<String, List<String>> options(ToolArguments arguments) {
     Map<String, List<String>> options = new HashMap<>();
@@ -87,13 +90,14 @@ record GrpcurlCommand(
       String value =
           switch (name) {
             case "" -> word;
-            case "-d" -> arguments.data(name);
+            case "-d" -> arguments.nextBody(name);
             case "-H", "-proto", "-import-path", "-max-time", "-connect-timeout" ->
-                arguments.value();
+                arguments.nextValue();
             case "-plaintext", "-emit-defaults", "-v", "-vv" ->
-                parts.length == 2 ? arguments.value() : "";
-            case "-cacert", "-cert", "-key" -> arguments.value(); // refused below, with the remedy
-            default -> throw ToolArguments.unknown(name);
+                parts.length == 2 ? arguments.nextValue() : "";
+            case "-cacert", "-cert", "-key" ->
+                arguments.nextValue(); // refused below, with the remedy
+            default -> throw ToolArguments.unknownOption(name);
           };
       options.computeIfAbsent(name, any -> new ArrayList<>()).add(value);
     }
@@ -125,30 +129,30 @@ record GrpcurlCommand(
 
   @Override
   public String text() {
-    return String.join("\n", headers) + BREAK + body;
+    return String.join("\n", headers) + PART_SEPARATOR + body;
   }
 
   @Override
   public GrpcurlCommand withText(String other) {
-    String[] parts = other.split(BREAK, -1);
+    String[] parts = other.split(PART_SEPARATOR, -1);
     return new GrpcurlCommand(
         port, method, protos, definition, parts[0].lines().toList(), parts[1]);
   }
 
   /** Without the names of fields. */
   @Override
-  public List<String> parts() {
+  public List<String> candidateTokens() {
     return ExampleRequest.split(body.replaceAll("\"\\w+\"\\s*:", ""));
   }
 
   @Override
   public RequestTemplate template() {
     return new RequestTemplate.Grpc(
-        new TextTemplate(PROBED),
+        new TextTemplate(PROBE_ADDRESS),
         method,
         definition,
         Optional.of(body).filter(it -> !it.isEmpty()).map(TextTemplate::new),
-        ExampleRequest.byName(headers),
+        ExampleRequest.headersByName(headers),
         false);
   }
 

@@ -14,7 +14,7 @@ import minos.text.Base64Text;
 /** The protocols for which Minos has a client, each known by its answer to a greeting. */
 enum KnownProtocol {
   REDIS("*1\r\n$4\r\nPING\r\n", "[+$-].*", "6379"),
-  /** Its port for peers would also answer {@code /version}. */
+  /** Not probed with {@code /version}, which etcd's peer port would answer, too. */
   ETCD(
       "POST /v3/maintenance/status HTTP/1.0\r\nContent-Length: 2\r\n\r\n{}",
       ".*(cluster_id|etcdserver).*",
@@ -25,34 +25,37 @@ enum KnownProtocol {
   private static final int ANSWER_MILLIS = 1_000;
 
   private final String greeting;
-  private final String answer;
-  private final String usualPort;
+  private final String answerRegex;
+  private final String defaultPort;
 
-  KnownProtocol(String greeting, String answer, String usualPort) {
+  KnownProtocol(String greeting, String answerRegex, String defaultPort) {
     this.greeting = greeting;
-    this.answer = answer;
-    this.usualPort = usualPort;
+    this.answerRegex = answerRegex;
+    this.defaultPort = defaultPort;
   }
 
-  static Optional<KnownProtocol> at(int port) {
+  static Optional<KnownProtocol> detectAt(int port) {
     return Stream.of(values())
-        .filter(it -> ask(port, it.greeting).matches("(?s)" + it.answer))
+        .filter(it -> exchange(port, it.greeting).matches("(?s)" + it.answerRegex))
         .findFirst();
   }
 
-  /** Also writes a key where that needs no login, so that the servers show their log. */
+  /**
+   * Adds the client to the description. Also writes a key if that needs no login, to reveal which
+   * files the servers use as their log.
+   */
   void describe(DescriptionText text, WatchedCluster cluster, List<Integer> ports) {
-    text.line("client: " + DescriptionDraft.CLIENTS.get(usualPort));
+    text.line("client: " + DescriptionDraft.CLIENTS_BY_PORT.get(defaultPort));
     if (this == REDIS) {
       text.line("operations: [read, write]", "remove this line if the store has scripts and lists");
     }
     if (this == REDIS || this == ETCD) {
       cluster.beginWrites();
-      ports.forEach(port -> ask(port, write()));
+      ports.forEach(port -> exchange(port, writeRequest()));
     }
   }
 
-  private String write() {
+  private String writeRequest() {
     String value = RequestProbe.VALUE;
     String json = "{\"key\":\"%1$s\",\"value\":\"%1$s\"}".formatted(Base64Text.encode(value));
     return this == REDIS
@@ -60,7 +63,7 @@ enum KnownProtocol {
         : "POST /v3/kv/put HTTP/1.0\r\nContent-Length: " + json.length() + "\r\n\r\n" + json;
   }
 
-  private static String ask(int port, String request) {
+  private static String exchange(int port, String request) {
     try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), port)) {
       socket.setSoTimeout(ANSWER_MILLIS);
       socket.getOutputStream().write(request.getBytes(StandardCharsets.ISO_8859_1));
@@ -68,7 +71,7 @@ enum KnownProtocol {
       int length = Math.max(0, socket.getInputStream().read(bytes));
       return new String(bytes, 0, length, StandardCharsets.ISO_8859_1);
     } catch (IOException e) {
-      return ""; // It waits for another protocol.
+      return ""; // The server expects another protocol.
     }
   }
 }

@@ -12,19 +12,19 @@ import java.util.stream.IntStream;
 import minos.store.request.Placeholders;
 
 /**
- * Makes one text with placeholders of the texts that the servers have, such as their commands.
- * Pure.
+ * Generalizes one string per server, such as its command, into a template with placeholders. For
+ * example, {@code --id 1} and {@code --id 2} become {@code --id {number}}. Pure.
  */
 final class PlaceholderFinder {
   private static final Pattern TOKEN = Pattern.compile("(?s)\\d+|[A-Za-z]+|.");
 
-  /** By server, the numbers of its ports by name. */
+  /** For each server, its port numbers by name. */
   private final List<Map<String, Integer>> ports;
 
   /** Matches the port of any server. */
   private final String anyPort;
 
-  private Optional<String> member = Optional.empty();
+  private Optional<String> memberTemplate = Optional.empty();
 
   PlaceholderFinder(List<Map<String, Integer>> ports) {
     this.ports = ports;
@@ -38,66 +38,73 @@ final class PlaceholderFinder {
         .collect(Collectors.joining("|", "(?<!\\d)(?:", ")(?!\\d)"));
   }
 
-  /** How the lists that were found name a server. */
-  Optional<String> member() {
-    return member;
+  /** The template of one element of the server lists found so far. */
+  Optional<String> memberTemplate() {
+    return memberTemplate;
   }
 
   /**
-   * Returns one text for all servers; or one for the first and one for the others; or one for each.
+   * Returns one template for all servers; or one for the first server and one for the rest; or one
+   * for each server.
    *
-   * @param renames whether names such as a, b and c may become {@code {id}}
+   * @param mayRename whether names such as a, b and c may become {@code {id}}
    */
-  List<String> generalize(List<String> seen, boolean renames) {
-    List<String> plain = seen.stream().map(this::withLoopback).toList();
-    Optional<String> earlier = member;
+  List<String> generalize(List<String> observed, boolean mayRename) {
+    List<String> plain = observed.stream().map(this::withLoopback).toList();
+    Optional<String> earlier = memberTemplate;
     List<String> texts = plain;
     for (String separator : List.of(",", ";", " ")) {
       for (String group : List.of(Placeholders.MEMBERS, Placeholders.OTHERS)) {
         texts = withList(texts, separator, group);
       }
     }
-    List<String> forms = forms(texts, renames);
+    List<String> templates = templates(texts, mayRename);
     // A server that keeps its name A would not find itself in a list of n1, n2 and n3.
-    if (forms.size() > 1 && !member.equals(earlier) && member.orElse("").contains("{id}")) {
-      member = earlier;
-      return forms(plain, renames);
+    if (templates.size() > 1
+        && !memberTemplate.equals(earlier)
+        && memberTemplate.orElse("").contains("{id}")) {
+      memberTemplate = earlier;
+      return templates(plain, mayRename);
     }
-    return forms;
+    return templates;
   }
 
-  private List<String> forms(List<String> all, boolean renames) {
+  private List<String> templates(List<String> all, boolean mayRename) {
     List<Integer> servers = IntStream.range(0, all.size()).boxed().toList();
-    List<String> each =
+    List<String> perServer =
         servers.stream()
-            .map(at -> common(List.of(all.get(at)), List.of(at), false).orElseThrow())
+            .map(at -> commonTemplate(List.of(all.get(at)), List.of(at), false).orElseThrow())
             .toList();
-    return common(all, servers, renames)
+    return commonTemplate(all, servers, mayRename)
         .map(List::of)
         .or(() ->
-            common(all.subList(1, all.size()), servers.subList(1, all.size()), false)
-                .map(rest -> List.of(each.getFirst(), rest)))
-        .orElse(each);
+            commonTemplate(all.subList(1, all.size()), servers.subList(1, all.size()), false)
+                .map(rest -> List.of(perServer.getFirst(), rest)))
+        .orElse(perServer);
   }
 
-  /** Returns a text that belongs to no server, with placeholders for the ports in it. */
+  /** Replaces the ports with placeholders in a string that belongs to no server. */
   String withPorts(String text) {
-    return common(List.of(withLoopback(text)), List.of(-1), false).orElseThrow();
+    return commonTemplate(List.of(withLoopback(text)), List.of(-1), false).orElseThrow();
   }
 
-  /** {@code localhost} and no host may mean ::1, where Minos cannot cut connections. */
+  /** {@code localhost} or an empty host may mean ::1, where Minos cannot cut connections. */
   private String withLoopback(String text) {
     return text.replaceAll("(?:localhost|(?<![^\\s=,;'/@])):(" + anyPort + ")", "127.0.0.1:$1");
   }
 
-  /** Replaces a list of servers, if each text has it. */
+  /** Replaces a list of servers with a placeholder, if every string contains such a list. */
   private List<String> withList(List<String> texts, String separator, String group) {
-    String rest = "[^\\s'\"\\[\\]" + separator + "]*";
+    String elementChars = "[^\\s'\"\\[\\]" + separator + "]*";
     Pattern lists =
-        Pattern.compile("%1$s(?:%2$s%1$s)+".formatted(rest + anyPort + rest, separator));
-    String place =
-        "{" + group + Map.of(",", "", ";", "|;", " ", Placeholders.APART).get(separator) + "}";
-    Optional<String> form = member;
+        Pattern.compile(
+            "%1$s(?:%2$s%1$s)+".formatted(elementChars + anyPort + elementChars, separator));
+    String placeholder =
+        "{"
+            + group
+            + Map.of(",", "", ";", "|;", " ", Placeholders.SPREAD_SUFFIX).get(separator)
+            + "}";
+    Optional<String> elementTemplate = memberTemplate;
     List<String> replaced = new ArrayList<>();
     for (String text : texts) {
       int self = replaced.size();
@@ -108,23 +115,28 @@ final class PlaceholderFinder {
               .toList();
       for (MatchResult list : lists.matcher(text).results().toList()) {
         List<String> elements = lastElements(list.group(), separator, listed.size());
-        Optional<String> found =
-            common(elements, listed, true)
+        Optional<String> candidate =
+            commonTemplate(elements, listed, true)
                 .filter(it -> !it.contains("{n1.") && elements.size() == listed.size());
-        if (replaced.size() == self && found.isPresent() && found.equals(form.or(() -> found))) {
-          form = found;
-          replaced.add(text.replace(String.join(separator, elements), place));
+        if (replaced.size() == self
+            && candidate.isPresent()
+            && candidate.equals(elementTemplate.or(() -> candidate))) {
+          elementTemplate = candidate;
+          replaced.add(text.replace(String.join(separator, elements), placeholder));
         }
       }
       if (replaced.size() == self) {
         return texts;
       }
     }
-    member = form;
+    memberTemplate = elementTemplate;
     return replaced;
   }
 
-  /** The first element loses the option before it, as in {@code --peers=a:1,b:2}. */
+  /**
+   * Returns the last elements of a list, without the option before the first element, as in {@code
+   * --peers=a:1,b:2}.
+   */
   private static List<String> lastElements(String list, String separator, int count) {
     List<String> all = new ArrayList<>(List.of(list.split(separator)));
     while (all.getFirst().split("=", -1).length > all.getLast().split("=", -1).length) {
@@ -134,10 +146,11 @@ final class PlaceholderFinder {
   }
 
   /**
-   * Compares the texts of these servers token by token; empty if no placeholder explains a
-   * difference.
+   * Compares the strings of these servers token by token, and returns their template; empty if no
+   * placeholder explains a difference.
    */
-  private Optional<String> common(List<String> texts, List<Integer> servers, boolean renames) {
+  private Optional<String> commonTemplate(
+      List<String> texts, List<Integer> servers, boolean mayRename) {
     List<List<String>> rows =
         texts.stream()
             .map(text -> TOKEN.matcher(text).results().map(MatchResult::group).toList())
@@ -147,8 +160,8 @@ final class PlaceholderFinder {
     }
     StringBuilder common = new StringBuilder();
     for (int at = 0; at < rows.getFirst().size(); at++) {
-      int place = at;
-      List<String> column = rows.stream().map(row -> row.get(place)).toList();
+      int tokenIndex = at;
+      List<String> column = rows.stream().map(row -> row.get(tokenIndex)).toList();
       // A timeout of 5000 is not the port 5000.
       boolean isAmount =
           common
@@ -157,7 +170,7 @@ final class PlaceholderFinder {
       Optional<String> token =
           isAmount && Set.copyOf(column).size() == 1
               ? Optional.of(column.getFirst())
-              : explain(column, servers, renames);
+              : generalizeToken(column, servers, mayRename);
       if (token.isEmpty()) {
         return token;
       }
@@ -166,7 +179,8 @@ final class PlaceholderFinder {
     return Optional.of(common.toString());
   }
 
-  private Optional<String> explain(List<String> column, List<Integer> servers, boolean renames) {
+  private Optional<String> generalizeToken(
+      List<String> column, List<Integer> servers, boolean mayRename) {
     for (String name : servers.getFirst() < 0 ? Set.<String>of() : ports.getFirst().keySet()) {
       if (column.equals(
           servers.stream().map(at -> String.valueOf(ports.get(at).get(name))).toList())) {
@@ -185,21 +199,22 @@ final class PlaceholderFinder {
           .or(() -> Optional.of(first));
     }
     if (column.stream().allMatch(it -> it.matches("\\d{1,5}") && !it.matches(anyPort))) {
-      return sum(
+      return offsetPlaceholder(
           "number",
           column.stream().map(Integer::valueOf).toList(),
           servers.stream().map(at -> at + 1).toList());
     }
     return Optional.of("{id}")
         .filter(any ->
-            renames && Set.copyOf(column).size() == column.size() && first.matches("[A-Za-z]+"));
+            mayRename && Set.copyOf(column).size() == column.size() && first.matches("[A-Za-z]+"));
   }
 
   /**
    * Returns a placeholder such as {@code {number|-1}}, if all values are equally far from their
    * bases.
    */
-  static Optional<String> sum(String base, List<Integer> values, List<Integer> bases) {
+  static Optional<String> offsetPlaceholder(
+      String base, List<Integer> values, List<Integer> bases) {
     List<Integer> offsets =
         IntStream.range(0, values.size())
             .mapToObj(at -> values.get(at) - bases.get(at))

@@ -35,7 +35,7 @@ final class RequestProbe {
   static final String ANY_KEY = "\\d{9}";
 
   /** The status of a request that got no answer. */
-  static final int SILENT = -1;
+  static final int NO_ANSWER_STATUS = -1;
 
   private static final String BEFORE_ID = "\"?\\s*[:= ]\\s*\"?)[\\w-]+";
   private static final Pattern CLIENT_ID =
@@ -45,75 +45,85 @@ final class RequestProbe {
           "(?i)(\\b(?:(?:request|req|command|op|msg|message)[-_]?id|idempotency[-_]?key|(?:seq|sequence|serial)(?:[-_]?(?:num|number|no|id))?|nonce)"
               + BEFORE_ID);
 
-  private static final Duration PATIENCE = Duration.ofSeconds(3);
+  private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(3);
 
   /** A client may start a JVM, or compile itself. */
-  private static final Duration CLIENT_PATIENCE = Duration.ofSeconds(10);
+  private static final Duration CLIENT_COMMAND_TIMEOUT = Duration.ofSeconds(10);
 
-  private static final Duration BETWEEN_ROUNDS = Duration.ofSeconds(1);
+  private static final Duration ROUND_PAUSE = Duration.ofSeconds(1);
   private static final Duration ELECTION_LIMIT = Duration.ofSeconds(20);
 
   private final RequestSender sender;
   private final List<Integer> ports;
-  private final Pair typed;
+  private final RequestPair examples;
 
-  /** New in each probe, since the cluster may have the data of an earlier one. */
-  private long key = 100_000_000 + WallClock.now().getEpochSecond() % 800_000 * 1000;
+  /**
+   * The next key. Each probe starts at another key, since the cluster may have the data of an
+   * earlier probe.
+   */
+  private long nextKey = 100_000_000 + WallClock.now().getEpochSecond() % 800_000 * 1000;
 
-  private long id = key;
+  private long id = nextKey;
 
-  private record Pair(ExampleRequest write, ExampleRequest read) {
-    Pair withIds() {
-      return new Pair(withId(write), withId(read));
+  private record RequestPair(ExampleRequest write, ExampleRequest read) {
+    RequestPair withIds() {
+      return new RequestPair(withId(write), withId(read));
     }
   }
 
-  /** Requests with the right placeholders, and a server that takes writes. */
-  private record Working(Pair requests, int leader) {}
+  /** Requests with the right placeholders, and the port of a server that accepts writes. */
+  private record WorkingRequests(RequestPair requests, int leaderPort) {}
 
   /**
-   * @param ports for clients, of all servers
+   * Creates a probe from the user's examples.
+   *
+   * @param ports the client ports of all servers
    */
   RequestProbe(
       RequestSender sender, List<Integer> ports, ExampleRequest write, ExampleRequest read) {
     this.sender = sender;
     this.ports = ports;
-    this.typed = new Pair(write.forAnyOf(ports), read.forAnyOf(ports));
+    this.examples =
+        new RequestPair(write.withPortPlaceholder(ports), read.withPortPlaceholder(ports));
   }
 
   void describe(DescriptionText text) throws BadArguments {
-    Working working = placeKeyAndValue();
-    int leader = working.leader();
-    Pair requests = ignoresRepeatedIds(working) ? working.requests().withIds() : working.requests();
+    WorkingRequests working = placeKeyAndValue();
+    int leaderPort = working.leaderPort();
+    RequestPair requests =
+        ignoresRepeatedIds(working) ? working.requests().withIds() : working.requests();
     ExampleRequest write = requests.write();
     ExampleRequest read = requests.read();
-    long known = key++;
-    List<Answer> written = new ArrayList<>(List.of(ask(write, leader, known)));
+    long writtenKey = nextKey++;
+    List<Answer> written = new ArrayList<>(List.of(send(write, leaderPort, writtenKey)));
     RealTime clock = new RealTime();
     BadArguments.unless(
-        Polling.untilAnswered(ELECTION_LIMIT, () -> hasValue(ask(read, leader, known))),
+        Polling.untilAnswered(ELECTION_LIMIT, () -> hasValue(send(read, leaderPort, writtenKey))),
         "--write took effect only once. If the leader has changed, try again; if each write needs"
             + " an id of its own, put {request-id} in its place");
-    Duration lag = PATIENCE.dividedBy(2).plusNanos(2 * clock.nanos());
-    List<Answer> reads = new ArrayList<>(List.of(ask(read, leader, known)));
-    written.add(ask(write, leader, known));
-    long unknown = key++;
-    Answer absent = ask(read, leader, unknown);
+    Duration lag = REQUEST_TIMEOUT.dividedBy(2).plusNanos(2 * clock.nanos());
+    List<Answer> reads = new ArrayList<>(List.of(send(read, leaderPort, writtenKey)));
+    written.add(send(write, leaderPort, writtenKey));
+    long absentKey = nextKey++;
+    Answer absent = send(read, leaderPort, absentKey);
 
     // What a follower answers counts only if it has had time to catch up.
     List<Answer> refusedWrites = new ArrayList<>();
-    for (int port : ports.stream().filter(it -> it != leader).limit(2).toList()) {
-      long fresh = key++;
-      Answer answer = ask(write, port, fresh);
+    for (int port : ports.stream().filter(it -> it != leaderPort).limit(2).toList()) {
+      long freshKey = nextKey++;
+      Answer answer = send(write, port, freshKey);
       boolean tookEffect =
           Polling.untilAnswered(
-              lag, () -> hasValue(ask(read, leader, fresh)) || hasValue(ask(read, port, fresh)));
+              lag,
+              () ->
+                  hasValue(send(read, leaderPort, freshKey))
+                      || hasValue(send(read, port, freshKey)));
       (tookEffect ? written : refusedWrites).add(answer);
-      boolean unused = Polling.untilAnswered(lag, () -> hasValue(ask(read, port, known)));
-      reads.add(ask(read, port, known));
+      boolean unused = Polling.untilAnswered(lag, () -> hasValue(send(read, port, writtenKey)));
+      reads.add(send(read, port, writtenKey));
     }
     text.line("read:");
-    new AnswerRules(read, text).describeRead(reads, known, absent, unknown);
+    new AnswerRules(read, text).describeRead(reads, writtenKey, absent, absentKey);
     text.line("write:");
     new AnswerRules(write, text).describeWrite(written, refusedWrites);
     if (write.text().matches("(?is).*(seq|serial)[\\w-]*\\W+request-id.*")) {
@@ -126,138 +136,153 @@ final class RequestProbe {
   }
 
   /**
-   * A store that counts the requests of each client would drop those that overtake one another, so
-   * there each request gets a client of its own.
+   * Inserts the request id, in place of the client id if there is one: a store that tracks sequence
+   * numbers per client would drop reordered requests.
    */
   private static ExampleRequest withId(ExampleRequest request) {
     Pattern name = CLIENT_ID.matcher(request.text()).find() ? CLIENT_ID : REQUEST_ID;
     return request.withText(name.matcher(request.text()).replaceFirst("$1{request-id}"));
   }
 
-  /** Minos repeats requests that have an id, so one that is only for tracing must not count. */
-  private boolean ignoresRepeatedIds(Working working) {
-    Pair requests = working.requests();
+  /**
+   * Whether the store deduplicates by id. Minos retries requests that have an id, so an id that is
+   * only for tracing must not count.
+   */
+  private boolean ignoresRepeatedIds(WorkingRequests working) {
+    RequestPair requests = working.requests();
     if (requests.equals(requests.withIds())) {
       return false;
     }
-    Answer unused = ask(requests.write(), working.leader(), key++);
-    long second = key++;
-    unused = ask(requests.write(), working.leader(), second);
+    Answer unused = send(requests.write(), working.leaderPort(), nextKey++);
+    long second = nextKey++;
+    unused = send(requests.write(), working.leaderPort(), second);
     return !Polling.untilAnswered(
-        PATIENCE, () -> hasValue(ask(withId(requests.read()), working.leader(), second)));
+        REQUEST_TIMEOUT,
+        () -> hasValue(send(withId(requests.read()), working.leaderPort(), second)));
   }
 
-  private Working placeKeyAndValue() throws BadArguments {
-    List<Pair> candidates = candidates();
-    List<Working> found = new ArrayList<>();
-    long firstKey = key;
+  private WorkingRequests placeKeyAndValue() throws BadArguments {
+    List<RequestPair> candidates = candidates();
+    List<WorkingRequests> found = new ArrayList<>();
+    long firstKey = nextKey;
     boolean unused =
         Polling.untilAnswered(
             ELECTION_LIMIT,
             () -> {
-              key = firstKey; // A later round finds a write that takes effect late.
-              for (Pair candidate : candidates) {
+              nextKey = firstKey; // A later round finds a write that takes effect late.
+              for (RequestPair candidate : candidates) {
                 for (int port : ports) {
-                  if (works(candidate.withIds(), port)) {
-                    return found.add(new Working(candidate, port));
+                  if (tryWriteAndRead(candidate.withIds(), port)) {
+                    return found.add(new WorkingRequests(candidate, port));
                   }
                 }
               }
               // A store that applies one write with each heartbeat must not fall behind.
-              Polling.pause(BETWEEN_ROUNDS);
+              Polling.pause(ROUND_PAUSE);
               return false;
             });
     if (found.isEmpty()) {
-      Pair likeliest = candidates.isEmpty() ? typed : candidates.getFirst();
+      RequestPair likeliest = candidates.isEmpty() ? examples : candidates.getFirst();
       throw new BadArguments(
           "no server returned what --write wrote: to the write it %s, to the read it %s"
               .formatted(
-                  ask(likeliest.write(), ports.getFirst(), key),
-                  ask(likeliest.read(), ports.getFirst(), key)));
+                  send(likeliest.write(), ports.getFirst(), nextKey),
+                  send(likeliest.read(), ports.getFirst(), nextKey)));
     }
-    key = firstKey + 2L * candidates.size() * ports.size();
+    nextKey = firstKey + 2L * candidates.size() * ports.size();
     return found.getFirst();
   }
 
   /**
-   * The key is a part that both examples have, and the value one that only the write has; last ones
-   * first.
+   * The possible placements, later tokens first: the key is a token in both examples, and the value
+   * a token only in the write.
    */
-  private List<Pair> candidates() throws BadArguments {
-    List<String> ofWrite = withId(typed.write()).parts().reversed();
-    List<String> ofRead = withId(typed.read()).parts().reversed();
-    List<String> keys = ofRead.stream().filter(ofWrite::contains).distinct().toList();
+  private List<RequestPair> candidates() throws BadArguments {
+    List<String> writeTokens = withId(examples.write()).candidateTokens().reversed();
+    List<String> readTokens = withId(examples.read()).candidateTokens().reversed();
+    List<String> keys = readTokens.stream().filter(writeTokens::contains).distinct().toList();
     BadArguments.unless(
         !keys.isEmpty(), "--write and --read have no key in common; give them the same one");
-    List<Pair> candidates = new ArrayList<>();
+    List<RequestPair> candidates = new ArrayList<>();
     for (String name : keys) {
-      String place = placeholder("key", name);
-      ofWrite.stream()
+      String keyPlaceholder = placeholder("key", name);
+      writeTokens.stream()
           .filter(it ->
-              !ofRead.contains(it)
+              !readTokens.contains(it)
                   || (it.equals(name)
-                      && Collections.frequency(ofWrite, it) > Collections.frequency(ofRead, it)))
+                      && Collections.frequency(writeTokens, it)
+                          > Collections.frequency(readTokens, it)))
           .distinct()
           .forEach(value ->
               candidates.add(
-                  new Pair(withKeyAndValue(name, value), typed.read().with(name, place))));
+                  new RequestPair(
+                      withKeyAndValue(name, value),
+                      examples.read().withPlaceholder(name, keyPlaceholder))));
     }
     return candidates;
   }
 
   /** In {@code ?key=foo&value=foo}, the later one is the value. */
   private ExampleRequest withKeyAndValue(String name, String value) {
-    String ofKey = placeholder("key", name);
-    String ofValue = placeholder("value", value);
+    String keyPlaceholder = placeholder("key", name);
+    String valuePlaceholder = placeholder("value", value);
     return name.equals(value)
-        ? typed.write().with(value, ofValue).with(name, ofKey)
-        : typed.write().with(name, ofKey).with(value, ofValue);
+        ? examples
+            .write()
+            .withPlaceholder(value, valuePlaceholder)
+            .withPlaceholder(name, keyPlaceholder)
+        : examples
+            .write()
+            .withPlaceholder(name, keyPlaceholder)
+            .withPlaceholder(value, valuePlaceholder);
   }
 
-  /** {@code "Zm9v"} is {@code foo} in Base64, as JSON has the bytes of protobuf. */
+  /** Detects Base64, which JSON uses for protobuf bytes: {@code "Zm9v"} is {@code foo}. */
   private String placeholder(String name, String example) {
     String padded = example + "=".repeat(Math.floorMod(-example.length(), 4));
     boolean isBase64 =
         padded.matches("[A-Za-z0-9+]+={0,2}")
-            && typed.write().text().contains('"' + padded + '"')
+            && examples.write().text().contains('"' + padded + '"')
             && Base64Text.decode(padded).matches("[\\w /.:!-]+");
     return "{" + name + (isBase64 ? TextTemplate.BASE64 : "") + "}";
   }
 
   /** If another key has the value, too, then the placeholder is not where the key is. */
-  private boolean works(Pair requests, int port) {
-    long fresh = key++;
-    long other = key++;
-    return requests.write().template().isSuccess(ask(requests.write(), port, fresh).status())
-        && hasValue(ask(requests.read(), port, fresh))
-        && !hasValue(ask(requests.read(), port, other));
+  private boolean tryWriteAndRead(RequestPair requests, int port) {
+    long freshKey = nextKey++;
+    long other = nextKey++;
+    return requests.write().template().isSuccess(send(requests.write(), port, freshKey).status())
+        && hasValue(send(requests.read(), port, freshKey))
+        && !hasValue(send(requests.read(), port, other));
   }
 
   static boolean hasValue(Answer answer) {
     return answer.text().contains(VALUE) || answer.text().contains(Base64Text.encode(VALUE));
   }
 
-  /** Sends as a client of a run does. */
-  private Answer ask(ExampleRequest request, int port, long ofKey) {
+  /** Sends a request in the same way as a client of a run. */
+  private Answer send(ExampleRequest request, int port, long requestKey) {
     RequestDescription call =
         new RequestDescription(
             request.template(), true, false, List.of(), List.of(), List.of(), Optional.empty());
-    Map<String, String> places =
+    Map<String, String> placeholderValues =
         Map.of(
             "client",
             "" + port,
             "key",
-            "" + ofKey,
+            "" + requestKey,
             "value",
             VALUE,
             Placeholders.REQUEST_ID,
             "" + ++id);
     RequestResult result =
-        sender.askWhole(
+        sender.askForCompleteAnswer(
             call,
-            places,
-            request instanceof ClientCommand ? CLIENT_PATIENCE : PATIENCE,
+            placeholderValues,
+            request instanceof ClientCommand ? CLIENT_COMMAND_TIMEOUT : REQUEST_TIMEOUT,
             new ExchangeLog(0));
-    return result instanceof Answer answer ? answer : new Answer(SILENT, "", result.inWords());
+    return result instanceof Answer answer
+        ? answer
+        : new Answer(NO_ANSWER_STATUS, "", result.inWords());
   }
 }

@@ -14,40 +14,46 @@ import minos.local.LocalProgram;
  * /proc shows may be a file in a build cache, or an interpreter that only this machine has.
  */
 final class ServerCommand {
-  /** What may surround a plain command; /proc shows the folder and the variables anyway. */
-  private static final String AROUND =
+  /**
+   * Matches the shell prefixes and redirections around a plain command; /proc shows the folder and
+   * the variables anyway.
+   */
+  private static final String SHELL_AFFIX_REGEX =
       "^((export PORT=\\d+;|cd \\S+ *(&&|;)|\\w+=\\S*|nohup|exec) +)+|( +[\\d&]?>>? *\\S+)* *&? *$";
 
-  /** These may set ports and folders that only the command of the server shows. */
-  private static final String SCRIPTS = ".*\\.sh|(ba)?sh|make|npm|yarn|env";
+  /** Wrappers that may set ports and folders, which only the server's own command line shows. */
+  private static final String WRAPPER_REGEX = ".*\\.sh|(ba)?sh|make|npm|yarn|env";
 
   private ServerCommand() {}
 
   /**
-   * @param typed a {@code --start} that has started only this server
-   * @param seen the words of its process
+   * Returns the user's command if it can replace the observed command line, and otherwise the
+   * observed one.
+   *
+   * @param userCommand a {@code --start} command that has started only this server
+   * @param observedCommand the command line of the server's process
    */
-  static List<String> preferringTyped(String typed, List<String> seen) {
-    String plain = typed.strip().replaceAll(AROUND, "");
+  static List<String> preferUserCommand(String userCommand, List<String> observedCommand) {
+    String plain = userCommand.strip().replaceAll(SHELL_AFFIX_REGEX, "");
     if (plain.replaceAll("'[^']*'", "").matches("(?s).*[|&;<>$`*~#(].*")) {
-      return seen;
+      return observedCommand;
     }
     List<String> words = CommandSplitter.of(plain);
-    List<String> arguments = seen.subList(1, seen.size());
+    List<String> arguments = observedCommand.subList(1, observedCommand.size());
     boolean passesAll =
         words.size() > arguments.size()
             && words.subList(words.size() - arguments.size(), words.size()).equals(arguments);
     return words.getFirst().matches("mvn|\\./mvnw")
-            || (passesAll && !words.getFirst().matches(SCRIPTS))
+            || (passesAll && !words.getFirst().matches(WRAPPER_REGEX))
         ? words
-        : seen;
+        : observedCommand;
   }
 
   /**
    * Turns {@code /opt/python/bin/python3} into {@code python3}, if that starts the same program.
    */
-  static List<String> withProgramByName(List<String> seen) {
-    Path program = Path.of(seen.getFirst());
+  static List<String> withProgramByName(List<String> observedCommand) {
+    Path program = Path.of(observedCommand.getFirst());
     String name = String.valueOf(program.getFileName());
     // A version manager has its programs beside its folder of shims.
     boolean isOnPath =
@@ -58,7 +64,9 @@ final class ServerCommand {
                         || (it.endsWith("shims/" + name)
                             && program.startsWith(it.resolve("../..").normalize())))
                 .isPresent();
-    return isOnPath ? Stream.concat(Stream.of(name), seen.stream().skip(1)).toList() : seen;
+    return isOnPath
+        ? Stream.concat(Stream.of(name), observedCommand.stream().skip(1)).toList()
+        : observedCommand;
   }
 
   /** Turns {@code conf:lib/*} of a server in the folder {@code a} into {@code a/conf:a/lib/*}. */
@@ -75,21 +83,24 @@ final class ServerCommand {
   }
 
   /**
-   * The same command for a server that must run in {@code {data}}, if its tool must run in the
-   * project. Empty for other tools.
+   * Rewrites {@code go run} so that it builds in the project but runs the server in {@code {data}}.
+   * Empty for other commands.
    */
   static Optional<String> goRunInData(String command) {
     return Optional.of(command.replaceFirst("\\bgo run ", "go run -exec 'env -C {data}' "))
         .filter(it -> !it.equals(command));
   }
 
-  /** The files in a command that the start has built, or that only this machine has. */
-  static Stream<String> questions(String command, Path project, Instant began) {
+  /**
+   * Returns a question for each file in a command that the start has built, or that only this
+   * machine has.
+   */
+  static Stream<String> questions(String command, Path project, Instant startTime) {
     return Stream.of(command.split("[\\s=:']+"))
         .distinct()
         .filter(word -> word.contains("/") && project.resolve(word).toFile().isFile())
         .flatMap(word -> {
-          if (project.resolve(word).toFile().lastModified() > began.toEpochMilli()) {
+          if (project.resolve(word).toFile().lastModified() > startTime.toEpochMilli()) {
             return Stream.of(
                 "who builds %s? Your start did, but a run does not, and would test old code"
                     .formatted(word));

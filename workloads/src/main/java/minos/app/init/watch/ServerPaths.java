@@ -17,7 +17,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** Tells which of the paths that a server gets are its data, and which its configuration. */
+/** Classifies the paths that a server is given as data or configuration. */
 final class ServerPaths {
   private static final String NO_CONFIGURATION = ".*\\.(py|[cm]?js|ts|rb|go|java|sh|log)";
   private static final int CONFIGURATION_BYTES_MAX = 1 << 17;
@@ -26,10 +26,10 @@ final class ServerPaths {
   private final WatchedServer server;
   private final Path project;
   private final Instant firstWrite;
-  private final Pattern paths;
+  private final Pattern pathPattern;
 
-  /** What stands for each path of its data. */
-  private final Map<Path, String> data = new LinkedHashMap<>();
+  /** The placeholder for each data path. */
+  private final Map<Path, String> dataPlaceholders = new LinkedHashMap<>();
 
   ServerPaths(WatchedServer server, Path project, Instant firstWrite) {
     this.project = project;
@@ -37,13 +37,13 @@ final class ServerPaths {
     this.firstWrite = firstWrite;
     // A path may begin with the server's folder, whatever characters that has.
     String folder = Pattern.quote(server.folder().toString());
-    this.paths =
+    this.pathPattern =
         Pattern.compile("(?<![\\w:/.{}-])(?:" + folder + "|[\\w./])[\\w./-]*(?![\\w./:=-])");
   }
 
-  /** The paths in a text that name small text files with one of the server's ports. */
+  /** The paths in a string that name small text files containing one of the server's ports. */
   List<String> configurations(String text) {
-    return paths
+    return pathPattern
         .matcher(text)
         .results()
         .map(MatchResult::group)
@@ -63,74 +63,84 @@ final class ServerPaths {
   }
 
   String content(String name) {
-    return WatchedCluster.text(resolve(name));
+    return WatchedCluster.readOrEmpty(resolve(name));
   }
 
   /**
-   * Moves paths into {@code {data}}: those that the server has written to, and those that are its
-   * alone.
+   * Moves paths into {@code {data}} if the server has written to them, or no other server uses
+   * them.
    *
-   * @param ofOthers the same text of the other servers
+   * @param otherServersTexts the corresponding strings of the other servers
    */
-  String withData(String text, List<String> ofOthers) {
-    return paths
+  String withData(String text, List<String> otherServersTexts) {
+    return pathPattern
         .matcher(text)
-        .replaceAll(found -> {
-          String name = found.group();
-          String before = text.substring(0, found.start());
+        .replaceAll(match -> {
+          String name = match.group();
+          String before = text.substring(0, match.start());
           // Redis makes the folder of --dir its working directory.
-          boolean isEntered =
+          boolean isWorkingDirectory =
               before.matches("(?is).*dir\\W+")
                   && server.folder().endsWith(Path.of(name).normalize());
-          Path path = isEntered ? server.folder() : resolve(name);
+          Path path = isWorkingDirectory ? server.folder() : resolve(name);
           boolean isFolder = Files.isDirectory(path);
           boolean isId = !Files.isRegularFile(path) && before.matches("(?is).*(id|name)\\W+");
-          boolean isOwn =
-              !ofOthers.isEmpty()
-                  && ofOthers.stream().noneMatch(other -> other.contains(name))
+          boolean isExclusive =
+              !otherServersTexts.isEmpty()
+                  && otherServersTexts.stream().noneMatch(other -> other.contains(name))
                   && (isFolder || (!Files.exists(path) && name.matches(".*(/.+|\\.[a-z]{2,4})")));
           if (isId
               || isProgram(name)
-              || (server.folder().startsWith(path) && !isEntered)
-              || (!isOwn && written(path).isEmpty())) {
+              || (server.folder().startsWith(path) && !isWorkingDirectory)
+              || (!isExclusive && filesWrittenUnder(path).isEmpty())) {
             return Matcher.quoteReplacement(name);
           }
-          return data.computeIfAbsent(
+          return dataPlaceholders.computeIfAbsent(
               path,
               any ->
-                  isFolder && !data.containsValue("{data}")
+                  isFolder && !dataPlaceholders.containsValue("{data}")
                       ? "{data}"
                       : "{data}/" + path.getFileName());
         });
   }
 
-  /** A server that runs in a folder of its own has its program named from the project. */
+  /**
+   * If a server runs in its own folder, the path of its program is still relative to the project.
+   */
   private boolean isProgram(String name) {
     Path file = project.resolve(name);
-    return Files.isRegularFile(file) && written(file).isEmpty() && !Files.exists(resolve(name));
+    return Files.isRegularFile(file)
+        && filesWrittenUnder(file).isEmpty()
+        && !Files.exists(resolve(name));
   }
 
-  /** A first server that takes the default folder gets the option that the last one has. */
+  /**
+   * Appends the last server's data option to commands without {@code {data}}, such as that of a
+   * first server that uses the default folder.
+   */
   static List<String> withDataOption(List<String> commands) {
     String option =
         commands.getLast().replaceFirst("(?s).*( -[\\w.-]+[ =]\\{data}\\S*).*|.*", "$1");
     return commands.stream().map(it -> it.contains("{data}") ? it : it + option).toList();
   }
 
-  /** Whether it keeps its data in its working directory, since it is given no folder. */
-  boolean writesToItsFolder() {
+  /**
+   * Whether the server keeps its data in its working directory, since it is given no data folder.
+   * If so, records that directory as a data path.
+   */
+  boolean detectWorkingFolderData() {
     // Files without a folder of their own may get others beside them, such as snapshots.
-    if (!data.containsValue("{data}")
-        && written(server.folder()).stream()
-            .anyMatch(it -> !it.toString().matches(".*\\.(out|log)") || hasValue(it))) {
-      data.put(server.folder(), "{data}");
+    if (!dataPlaceholders.containsValue("{data}")
+        && filesWrittenUnder(server.folder()).stream()
+            .anyMatch(it -> !it.toString().matches(".*\\.(out|log)") || containsProbeValue(it))) {
+      dataPlaceholders.put(server.folder(), "{data}");
     }
-    return data.containsKey(server.folder());
+    return dataPlaceholders.containsKey(server.folder());
   }
 
   /** The pattern of a file in a description; empty if it is not among this server's data. */
   Optional<String> pattern(Path file) {
-    return data.entrySet().stream()
+    return dataPlaceholders.entrySet().stream()
         .filter(root -> file.startsWith(root.getKey()))
         .map(root -> root.getValue() + file.toString().substring(root.getKey().toString().length()))
         .map(name -> name.replaceAll("localhost|\\d[\\da-f-]*\\b|\\d+", "*"))
@@ -138,10 +148,10 @@ final class ServerPaths {
   }
 
   Stream<Path> writtenData() {
-    return data.keySet().stream().flatMap(root -> written(root).stream());
+    return dataPlaceholders.keySet().stream().flatMap(root -> filesWrittenUnder(root).stream());
   }
 
-  static boolean hasValue(Path file) {
+  static boolean containsProbeValue(Path file) {
     try (InputStream in = Files.newInputStream(file)) {
       return new String(in.readNBytes(1 << 20), StandardCharsets.ISO_8859_1)
           .contains(RequestProbe.VALUE);
@@ -150,7 +160,7 @@ final class ServerPaths {
     }
   }
 
-  private List<Path> written(Path path) {
+  private List<Path> filesWrittenUnder(Path path) {
     try (Stream<Path> files =
         Files.find(
             path,
@@ -159,7 +169,7 @@ final class ServerPaths {
                 it.isRegularFile() && it.lastModifiedTime().toInstant().isAfter(firstWrite))) {
       return files.sorted().toList();
     } catch (IOException | UncheckedIOException e) {
-      return List.of(); // Most words are no paths.
+      return List.of(); // Most words are not paths.
     }
   }
 

@@ -33,7 +33,10 @@ final class ToolArguments {
             + escaped;
     return new ToolArguments(
         List.of(
-            LocalProgram.of("bash", "-c", script).run(WatchedCluster.QUIET).output().split("\0")));
+            LocalProgram.of("bash", "-c", script)
+                .run(WatchedCluster.QUIET_PERIOD)
+                .output()
+                .split("\0")));
   }
 
   boolean hasNext() {
@@ -49,14 +52,17 @@ final class ToolArguments {
     words.addFirst(rest);
   }
 
-  /** The value of the last option, in one line. A shell's split drops an empty one at the end. */
-  String value() {
+  /**
+   * Consumes the value of the last option, joined into one line. Empty if none is left, since
+   * splitting drops a trailing empty argument.
+   */
+  String nextValue() {
     return hasNext() ? next().replaceAll("\\s*\\n\\s*", " ") : "";
   }
 
-  /** The same for a body, which must not come from a file. */
-  String data(String option) {
-    String data = value();
+  /** Like {@link #nextValue}, for a request body, which must not come from a file. */
+  String nextBody(String option) {
+    String data = nextValue();
     if (data.startsWith("@")) {
       throw new IllegalArgumentException(
           option + " " + data + " reads a file; put its content into the command");
@@ -64,7 +70,7 @@ final class ToolArguments {
     return data;
   }
 
-  static IllegalArgumentException unknown(String option) {
+  static IllegalArgumentException unknownOption(String option) {
     return new IllegalArgumentException(
         "Minos does not understand the option "
             + option

@@ -17,9 +17,9 @@ import minos.store.request.RequestSender;
  * knows.
  *
  * @param examples a write and a read, or none
- * @param port for clients, of any server
- * @param needsFixedPorts whether the store's client names no server, and so knows their ports
- *     itself
+ * @param port the client port of one of the servers
+ * @param needsFixedPorts whether the client command names no server, and so has their ports built
+ *     in
  */
 record WatchedClients(
     List<ExampleRequest> examples,
@@ -28,24 +28,27 @@ record WatchedClients(
     boolean needsFixedPorts) {
 
   static WatchedClients of(List<ExampleRequest> examples, List<WatchedServer> servers) {
-    List<Integer> offered = servers.getFirst().ports();
+    List<Integer> listeningPorts = servers.getFirst().ports();
     if (!examples.isEmpty()) {
-      OptionalInt named =
+      OptionalInt examplePort =
           examples
               .getFirst()
               .portAmong(servers.stream().flatMap(it -> it.ports().stream()).toList());
       return new WatchedClients(
-          examples, Optional.empty(), named.orElse(offered.getFirst()), named.isEmpty());
+          examples,
+          Optional.empty(),
+          examplePort.orElse(listeningPorts.getFirst()),
+          examplePort.isEmpty());
     }
-    return offered.stream()
-        .map(port -> new WatchedClients(examples, KnownProtocol.at(port), port, false))
+    return listeningPorts.stream()
+        .map(port -> new WatchedClients(examples, KnownProtocol.detectAt(port), port, false))
         .filter(it -> it.protocol().isPresent())
         .findFirst()
-        .orElse(new WatchedClients(examples, Optional.empty(), offered.getFirst(), false));
+        .orElse(new WatchedClients(examples, Optional.empty(), listeningPorts.getFirst(), false));
   }
 
   /** Whether the write or the read goes to this server. */
-  boolean asks(WatchedServer server) {
+  boolean sendsTo(WatchedServer server) {
     return IntStream.concat(
             IntStream.of(port),
             examples.stream().flatMapToInt(it -> it.portAmong(server.ports()).stream()))
@@ -55,13 +58,15 @@ record WatchedClients(
   /**
    * Writes a few keys, and returns the clients' part of the description.
    *
-   * @param ports for clients, of all servers
+   * @param ports the client ports of all servers
    */
-  String describe(Path project, WatchedCluster cluster, List<Integer> ports) throws BadArguments {
+  String probeAndDescribe(Path project, WatchedCluster cluster, List<Integer> ports)
+      throws BadArguments {
     DescriptionText text = new DescriptionText();
     if (examples.isEmpty()) {
       protocol.ifPresentOrElse(
-          it -> it.describe(text, cluster, ports), () -> DescriptionDraft.openRequests(text));
+          it -> it.describe(text, cluster, ports),
+          () -> DescriptionDraft.writeExampleRequests(text));
       return text.toString();
     }
     List<String> protos =

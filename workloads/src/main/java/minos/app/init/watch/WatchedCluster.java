@@ -29,11 +29,11 @@ import minos.time.Polling;
  */
 final class WatchedCluster implements AutoCloseable {
   /** Runs a command; kills its process group when Minos closes the input, or dies. */
-  private static final String GUARD =
+  private static final String GUARD_SCRIPT =
       "(bash -c \"$0\" </dev/null; echo $? >\"$1\") & read _; kill -9 -$$";
 
-  /** Stands in for curl, whose process ends too soon to be seen, and records its arguments. */
-  private static final String CURL =
+  /** A wrapper that records the arguments of curl, whose process ends too soon to be seen. */
+  private static final String CURL_WRAPPER =
       """
       #!/bin/sh
       printf '%s\\0' "$@" >>"$MINOS_WATCHED.curl"
@@ -42,70 +42,77 @@ final class WatchedCluster implements AutoCloseable {
       """;
 
   /** Variables that shells and launchers set for themselves. */
-  private static final String NOISE =
+  private static final String IGNORED_VARIABLES =
       "(?s)(_|(OLD)?PWD|SHLVL|PATH|(MINOS|NODE_CHANNEL|npm|_?PYENV|MAKE|CARGO)\\w*|MFLAGS|NODE|INIT_CWD|COLOR|EDITOR)=.*";
 
-  private static final String NO_SERVERS = "|(ba|da)?sh|sleep|tail|tee|cat|sed|awk|grep";
+  private static final String NON_SERVER_PROGRAMS = "|(ba|da)?sh|sleep|tail|tee|cat|sed|awk|grep";
 
-  private static final Duration START_LIMIT = Duration.ofSeconds(60);
-  private static final Duration LATE_LIMIT = Duration.ofSeconds(30);
+  private static final Duration START_TIMEOUT = Duration.ofSeconds(60);
+  private static final Duration LATE_SERVER_TIMEOUT = Duration.ofSeconds(30);
 
   /**
-   * Without a new port for this long, a start is complete, and a first server has elected itself.
+   * If no new port opens for this long, a start counts as complete, and a first server has had time
+   * to elect itself.
    */
-  static final Duration QUIET = Duration.ofSeconds(3);
+  static final Duration QUIET_PERIOD = Duration.ofSeconds(3);
 
-  /** Lets a join take effect, whose command has ended. */
-  private static final Duration AFTER_STEP = Duration.ofMillis(500);
+  /** The time for a join to take effect after its command has ended. */
+  private static final Duration PAUSE_AFTER_STEP = Duration.ofMillis(500);
 
   private final Path scratch = Folders.createTemporary("minos-init");
-  private final List<Started> commands = new ArrayList<>();
+  private final List<StartedCommand> commands = new ArrayList<>();
   private final List<FileCallRecorder> recorders = new ArrayList<>();
 
   /**
-   * @param label marks its processes, also those that become daemons; the stem of its files
+   * A started command.
+   *
+   * @param label marks its processes, including daemons; also the path prefix of its files
    */
-  private record Started(String command, Process guard, String label) {}
+  private record StartedCommand(String command, Process guard, String label) {}
 
-  /** Returns when the servers of the command listen, or when it has ended. */
+  /** Runs a command, and returns when its servers listen, or when it has ended. */
   void start(String command, Path folder) throws IOException, BadArguments {
     BadArguments.unless(
         Files.exists(Path.of("/proc/net/tcp")),
         "--start needs Linux; write the description by hand");
-    boolean unused = Files.writeString(scratch.resolve("curl"), CURL).toFile().setExecutable(true);
+    boolean unused =
+        Files.writeString(scratch.resolve("curl"), CURL_WRAPPER).toFile().setExecutable(true);
     String label = scratch.resolve(String.valueOf(commands.size())).toString();
     Path exit = Path.of(label + ".exit");
     File log = new File(label + ".log");
     String path = System.getenv().getOrDefault("PATH", "");
-    List<String> words = List.of("sh", "-c", GUARD, command, exit.toString());
+    List<String> commandLine = List.of("sh", "-c", GUARD_SCRIPT, command, exit.toString());
     if (FileCallRecorder.canWatch(command)) {
       recorders.add(new FileCallRecorder(Path.of(label + ".calls")));
-      words = recorders.getLast().around(words);
+      commandLine = recorders.getLast().wrap(commandLine);
     }
     Process guard =
-        new LocalProgram(words, folder, Map.of())
+        new LocalProgram(commandLine, folder, Map.of())
             .detached()
-            .with(Map.of("MINOS_WATCHED", label, "MINOS_PATH", path, "PATH", scratch + ":" + path))
-            .with(OrphanProcessKiller.labels())
+            .withEnvironment(
+                Map.of("MINOS_WATCHED", label, "MINOS_PATH", path, "PATH", scratch + ":" + path))
+            .withEnvironment(OrphanProcessKiller.labels())
             .builder()
             .redirectErrorStream(true)
             .redirectOutput(log)
             .start();
-    Started started = new Started(command, guard, label);
+    StartedCommand started = new StartedCommand(command, guard, label);
     commands.add(started);
     unused =
         Polling.until(
-            START_LIMIT,
+            START_TIMEOUT,
             () ->
                 !servers(started).isEmpty()
                     || (Files.exists(exit) && processes(started).isEmpty()));
     unused =
         Polling.until(
-            START_LIMIT,
+            START_TIMEOUT,
             () -> {
               List<WatchedServer> before = servers(started);
               Polling.pause(
-                  processes(started).isEmpty() || isLikeFirst(started) ? AFTER_STEP : QUIET);
+                  processes(started).isEmpty() || isLikeFirst(started)
+                      ? PAUSE_AFTER_STEP
+                      : QUIET_PERIOD);
               return before.equals(servers(started))
                   && processes(started).stream()
                       .noneMatch(it -> read(it, "comm").equals("sleep\n"));
@@ -114,39 +121,44 @@ final class WatchedCluster implements AutoCloseable {
     BadArguments.unless(
         code.equals("0"),
         "--start %s: exited with code %s: %s"
-            .formatted(command, code, CrashReasonFinder.in(text(log.toPath()))));
+            .formatted(command, code, CrashReasonFinder.reasonIn(readOrEmpty(log.toPath()))));
   }
 
-  /** Further servers start almost together, as in a run; some stores elect no leader otherwise. */
-  private boolean isLikeFirst(Started started) throws IOException {
-    Started first = commands.getFirst();
+  /**
+   * Whether a later command has opened as many ports as the first. The next server then starts
+   * almost at once, as in a run; some stores elect no leader otherwise.
+   */
+  private boolean isLikeFirst(StartedCommand started) throws IOException {
+    StartedCommand first = commands.getFirst();
     return !started.equals(first) && portCounts(started).equals(portCounts(first));
   }
 
-  private static List<Integer> portCounts(Started started) throws IOException {
+  private static List<Integer> portCounts(StartedCommand started) throws IOException {
     return servers(started).stream().map(it -> it.ports().size()).toList();
   }
 
-  /** In the order of their starts. */
+  /** Returns the servers in the order in which they started. */
   List<WatchedServer> servers() throws IOException, BadArguments {
     List<WatchedServer> all = new ArrayList<>();
-    for (Started started : commands) {
-      List<WatchedServer> own = servers(started);
-      for (WatchedServer server : own) {
-        // Such as Redis, which shows "redis-server *:6379".
-        boolean isRetitled = server.words().size() == 1 && server.words().getFirst().contains(" ");
+    for (StartedCommand started : commands) {
+      List<WatchedServer> commandServers = servers(started);
+      for (WatchedServer server : commandServers) {
+        // Some servers change their process title: Redis shows "redis-server *:6379".
+        boolean isRetitled =
+            server.commandLine().size() == 1 && server.commandLine().getFirst().contains(" ");
         BadArguments.unless(
-            !isRetitled || own.size() == 1,
+            !isRetitled || commandServers.size() == 1,
             "'%s' hides its command line; give a --start for each server"
-                .formatted(server.words().getFirst()));
-        List<String> words = ServerCommand.withProgramByName(server.words());
+                .formatted(server.commandLine().getFirst()));
+        List<String> commandLine = ServerCommand.withProgramByName(server.commandLine());
         if (isRetitled) {
-          words = CommandSplitter.of(started.command().replaceFirst("^export PORT=\\d+; ", ""));
-        } else if (own.size() == 1) {
-          words = ServerCommand.preferringTyped(started.command(), words);
+          commandLine =
+              CommandSplitter.of(started.command().replaceFirst("^export PORT=\\d+; ", ""));
+        } else if (commandServers.size() == 1) {
+          commandLine = ServerCommand.preferUserCommand(started.command(), commandLine);
         }
         List<String> variables = isRetitled ? List.of() : server.variables();
-        all.add(new WatchedServer(variables, words, server.folder(), server.ports()));
+        all.add(new WatchedServer(variables, commandLine, server.folder(), server.ports()));
       }
     }
     BadArguments.unless(
@@ -156,15 +168,15 @@ final class WatchedCluster implements AutoCloseable {
     return all;
   }
 
-  private static List<WatchedServer> servers(Started started) throws IOException {
+  private static List<WatchedServer> servers(StartedCommand started) throws IOException {
     List<WatchedServer> servers = new ArrayList<>();
     for (ProcessHandle process : processes(started)) {
       List<Integer> ports =
-          List.copyOf(ConnectionOwners.listening(process.pid()).addresses().keySet());
+          List.copyOf(ConnectionOwners.listeningPorts(process.pid()).addresses().keySet());
       // Workers inherit the sockets of their server, and the program of "go run" is temporary.
       if (!ports.isEmpty() && servers.stream().noneMatch(it -> it.ports().equals(ports))) {
         Optional<ProcessHandle> goRun =
-            process.parent().filter(it -> ServerCommand.isGoRun(words(it)));
+            process.parent().filter(it -> ServerCommand.isGoRun(commandLine(it)));
         servers.add(server(goRun.orElse(process), ports));
       }
     }
@@ -175,67 +187,67 @@ final class WatchedCluster implements AutoCloseable {
       throws IOException {
     List<String> variables =
         Stream.of(read(process, "environ").split("\0"))
-            .filter(it -> it.matches("(?s)\\w+=.*") && !it.matches(NOISE))
+            .filter(it -> it.matches("(?s)\\w+=.*") && !it.matches(IGNORED_VARIABLES))
             .filter(it -> !it.split("=", 2)[1].equals(System.getenv(it.split("=", 2)[0])))
             .filter(
                 it -> !it.startsWith("PORT=") || it.matches(".*" + PlaceholderFinder.anyOf(ports)))
             .sorted()
             .toList();
     Path folder = new File("/proc/" + process.pid() + "/cwd").getCanonicalFile().toPath();
-    return new WatchedServer(variables, words(process), folder, ports);
+    return new WatchedServer(variables, commandLine(process), folder, ports);
   }
 
-  private static List<String> words(ProcessHandle process) {
+  private static List<String> commandLine(ProcessHandle process) {
     return List.of(read(process, "cmdline").split("\0"));
   }
 
   /**
-   * Waits for servers that listen late, as one that loads or compiles does.
+   * Waits for servers that open their ports late, for example after loading or compiling.
    *
    * @return the programs that still neither listen nor belong to a server
    */
   List<String> awaitLateServers() throws IOException {
-    if (!silentPrograms().isEmpty()
-        && Polling.until(LATE_LIMIT, () -> silentPrograms().isEmpty())) {
-      Polling.pause(QUIET); // for their further ports
+    if (!nonListeningPrograms().isEmpty()
+        && Polling.until(LATE_SERVER_TIMEOUT, () -> nonListeningPrograms().isEmpty())) {
+      Polling.pause(QUIET_PERIOD); // for their further ports
     }
-    return silentPrograms();
+    return nonListeningPrograms();
   }
 
-  private List<String> silentPrograms() throws IOException {
-    Set<ProcessHandle> ofServers = new HashSet<>();
+  private List<String> nonListeningPrograms() throws IOException {
+    Set<ProcessHandle> serverProcesses = new HashSet<>();
     List<ProcessHandle> all = commands.stream().flatMap(it -> processes(it).stream()).toList();
     for (ProcessHandle process : all) {
-      if (!ConnectionOwners.listening(process.pid()).addresses().isEmpty()) {
-        ofServers.add(process);
-        process.descendants().forEach(ofServers::add);
+      if (!ConnectionOwners.listeningPorts(process.pid()).addresses().isEmpty()) {
+        serverProcesses.add(process);
+        process.descendants().forEach(serverProcesses::add);
       }
     }
     return all.stream()
-        .filter(it -> !ofServers.contains(it) && it.children().findAny().isEmpty())
+        .filter(it -> !serverProcesses.contains(it) && it.children().findAny().isEmpty())
         .map(it -> read(it, "comm").strip())
-        .filter(name -> !name.matches(NO_SERVERS))
+        .filter(name -> !name.matches(NON_SERVER_PROGRAMS))
         .toList();
   }
 
   /** The arguments of each curl that the commands have run. */
-  List<List<String>> curls() {
+  List<List<String>> curlCalls() {
     return commands.stream()
-        .flatMap(it -> Stream.of(text(Path.of(it.label() + ".curl")).split("\1")))
+        .flatMap(it -> Stream.of(readOrEmpty(Path.of(it.label() + ".curl")).split("\1")))
         .map(call -> List.of(call.split("\0")))
         .distinct()
         .toList();
   }
 
   /** The commands that have ended without a server or a curl, such as a store's own client. */
-  List<String> steps() {
+  List<String> setupCommands() {
     return commands.stream()
         .filter(it -> processes(it).isEmpty() && !Files.exists(Path.of(it.label() + ".curl")))
-        .map(Started::command)
+        .map(StartedCommand::command)
         .toList();
   }
 
-  /** What a start syncs and renames does not show where changes go. */
+  /** Forgets the syncs and renames of the startup, which do not show where client writes go. */
   void beginWrites() {
     recorders.forEach(FileCallRecorder::keepOnlyOpens);
   }
@@ -254,8 +266,8 @@ final class WatchedCluster implements AutoCloseable {
         commands.stream().flatMap(it -> processes(it).stream()).map(ProcessHandle::pid).toList());
   }
 
-  /** Those in the session of a command, or with its label. */
-  private static List<ProcessHandle> processes(Started started) {
+  /** The processes that are in a command's session or have its label. */
+  private static List<ProcessHandle> processes(StartedCommand started) {
     long session = started.guard().pid();
     return ProcessHandle.allProcesses()
         .filter(it -> it.pid() != session)
@@ -267,11 +279,11 @@ final class WatchedCluster implements AutoCloseable {
   }
 
   private static String read(ProcessHandle process, String file) {
-    return text(Path.of("/proc", String.valueOf(process.pid()), file));
+    return readOrEmpty(Path.of("/proc", String.valueOf(process.pid()), file));
   }
 
-  /** Empty if the file is gone, as those of a process may be at any time. */
-  static String text(Path file) {
+  /** Reads a file; empty if it is gone, as the files of a process may be at any time. */
+  static String readOrEmpty(Path file) {
     try {
       return new String(Files.readAllBytes(file), StandardCharsets.UTF_8);
     } catch (IOException e) {
@@ -281,11 +293,11 @@ final class WatchedCluster implements AutoCloseable {
 
   @Override
   public void close() {
-    for (Started started : commands) {
+    for (StartedCommand started : commands) {
       // Until none is left, since a script may start a server again.
       boolean unused =
           Polling.until(
-              QUIET,
+              QUIET_PERIOD,
               () ->
                   processes(started).stream()
                       .filter(ProcessHandle::destroyForcibly)

@@ -29,7 +29,7 @@ public final class WatchedDescription {
   private static final Predicate<String> NAMES_SERVER = Pattern.compile("\\{n\\d").asPredicate();
 
   private final Path project;
-  private final Instant began;
+  private final Instant startTime;
   private final boolean keepsPorts;
   private final List<WatchedServer> servers;
   private final DescriptionText text;
@@ -40,35 +40,38 @@ public final class WatchedDescription {
   private final PlaceholderFinder finder;
 
   private WatchedDescription(
-      Path project, List<WatchedServer> all, WatchedClients clients, Instant began)
+      Path project, List<WatchedServer> all, WatchedClients clients, Instant startTime)
       throws BadArguments {
-    int client = clients.port();
-    this.began = began;
+    int clientPort = clients.port();
+    this.startTime = startTime;
     this.keepsPorts = clients.needsFixedPorts();
-    WatchedServer asked =
+    WatchedServer targetServer =
         all.stream()
-            .filter(it -> it.ports().contains(client))
+            .filter(it -> it.ports().contains(clientPort))
             .findFirst()
             .orElseThrow(() ->
                 new BadArguments(
                     "--write: no server of --start listens on port %d, but on %s"
-                        .formatted(client, all.stream().map(WatchedServer::ports).toList())));
+                        .formatted(clientPort, all.stream().map(WatchedServer::ports).toList())));
     this.project = project;
     this.text = new DescriptionText(project);
-    this.servers = all.stream().filter(it -> it.ports().size() == asked.ports().size()).toList();
+    this.servers =
+        all.stream().filter(it -> it.ports().size() == targetServer.ports().size()).toList();
     all.stream()
         .filter(it -> !servers.contains(it))
         .forEach(it ->
             text.line(
                 "# %sdoes this need a role of its own? %s, ports %s"
-                    .formatted(OPEN, it.words().getFirst(), it.ports())));
-    this.roles = new WatchedRoles(servers, servers.stream().filter(clients::asks).toList());
-    this.ports = WatchedPorts.of(servers, asked.ports().indexOf(client));
+                    .formatted(OPEN, it.commandLine().getFirst(), it.ports())));
+    this.roles = new WatchedRoles(servers, servers.stream().filter(clients::sendsTo).toList());
+    this.ports = WatchedPorts.of(servers, targetServer.ports().indexOf(clientPort));
     this.finder = new PlaceholderFinder(ports.byServer());
   }
 
   /**
-   * @param data the files in which the user's cluster has kept the writes of init
+   * A finished description.
+   *
+   * @param data the files in which the user's cluster has stored the probe's writes
    */
   public record Result(String text, List<Path> data) {}
 
@@ -87,85 +90,86 @@ public final class WatchedDescription {
                 ExampleRequest.of("--write", examples.getFirst(), project),
                 ExampleRequest.of("--read", examples.getLast(), project));
     try (WatchedCluster cluster = new WatchedCluster()) {
-      Instant began = WallClock.now();
+      Instant startTime = WallClock.now();
       for (String command : starts) {
         progress.accept("running " + command);
         cluster.start(command, project);
       }
-      List<String> silent = cluster.awaitLateServers();
+      List<String> nonListening = cluster.awaitLateServers();
       List<WatchedServer> all =
           WatchedServer.withPeerPortsLast(cluster.servers(), cluster.connectedPorts());
       progress.accept(
           "watching servers with the ports " + all.stream().map(WatchedServer::ports).toList());
       WatchedClients clients = WatchedClients.of(requests, all);
-      WatchedDescription description = new WatchedDescription(project, all, clients, began);
-      silent.forEach(name ->
+      WatchedDescription description = new WatchedDescription(project, all, clients, startTime);
+      nonListening.forEach(name ->
           description.text.line(
               "# %sis a server missing? A process of %s has never listened on a port"
                   .formatted(OPEN, name)));
-      Instant firstWrite = requests.isEmpty() ? began : WallClock.now();
-      String ofClients = clients.describe(project, cluster, description.clientPorts());
+      Instant firstWrite = requests.isEmpty() ? startTime : WallClock.now();
+      String clientSection = clients.probeAndDescribe(project, cluster, description.clientPorts());
       WatchedFiles files =
           new WatchedFiles(
-              description.each(
+              description.mapServers(
                   at -> new ServerPaths(description.servers.get(at), project, firstWrite)),
               cluster.fileUses());
-      description.servers(files, description.setup(cluster));
-      return new Result(description.text + "\n" + ofClients, files.data());
+      description.describeServers(files, description.setup(cluster));
+      return new Result(description.text + "\n" + clientSection, files.data());
     }
   }
 
-  private void servers(WatchedFiles watched, String setup) {
+  private void describeServers(WatchedFiles watched, String setup) {
     List<ServerPaths> paths = watched.servers();
     List<String> commands = new ArrayList<>(commands());
     Map<String, String> templates = new LinkedHashMap<>();
-    List<String> given = new ArrayList<>(List.of(commands.getLast()));
-    List<List<String>> files = each(at -> paths.get(at).configurations(commands.get(at)));
+    List<String> lastServerConfig = new ArrayList<>(List.of(commands.getLast()));
+    List<List<String>> files = mapServers(at -> paths.get(at).configurations(commands.get(at)));
     for (int file = 0; file < Collections.min(files.stream().map(List::size).toList()); file++) {
       int index = file;
-      List<String> seen = each(at -> paths.get(at).content(files.get(at).get(index)));
-      given.add(seen.getLast());
-      List<String> forms = finder.generalize(withData(paths, seen), false);
+      List<String> contents = mapServers(at -> paths.get(at).content(files.get(at).get(index)));
+      lastServerConfig.add(contents.getLast());
+      List<String> variants = finder.generalize(withData(paths, contents), false);
       for (int at = 0; at < servers.size(); at++) {
-        int form = Math.min(at, forms.size() - 1);
+        int variantIndex = Math.min(at, variants.size() - 1);
         String name =
-            (forms.size() == 1 ? "" : "n" + (form + 1) + "-")
+            (variants.size() == 1 ? "" : "n" + (variantIndex + 1) + "-")
                 + Path.of(files.getFirst().get(index)).getFileName();
-        templates.put(name, forms.get(form));
+        templates.put(name, variants.get(variantIndex));
         commands.set(at, commands.get(at).replace(files.get(at).get(index), "{data}/" + name));
       }
     }
-    List<String> forms =
+    List<String> variants =
         finder.generalize(
             ServerPaths.withDataOption(withData(paths, commands)), templates.isEmpty());
-    boolean runsInData = paths.getLast().writesToItsFolder();
+    boolean runsInData = paths.getLast().detectWorkingFolderData();
     if (runsInData) {
-      // There they would lack the settings that they read without being told to.
+      // In {data}, the servers would lack the settings files that they read by default.
       for (String name : watched.settingsIn(servers.getLast().folder())) {
-        if (servers.stream().noneMatch(it -> it.words().toString().contains(name))) {
-          given.add(paths.getLast().content(name));
+        if (servers.stream().noneMatch(it -> it.commandLine().toString().contains(name))) {
+          lastServerConfig.add(paths.getLast().content(name));
           templates.put(
-              name, finder.generalize(each(at -> paths.get(at).content(name)), false).getLast());
+              name,
+              finder.generalize(mapServers(at -> paths.get(at).content(name)), false).getLast());
         }
       }
     }
-    commandsAndPorts(
+    describeCommandsAndPorts(
         runsInData
-            ? forms.stream().map(it -> ServerCommand.goRunInData(it).orElse(it)).toList()
-            : forms,
-        String.join(" ", given),
+            ? variants.stream().map(it -> ServerCommand.goRunInData(it).orElse(it)).toList()
+            : variants,
+        String.join(" ", lastServerConfig),
         !setup.isEmpty());
-    if (forms.size() > 1 || !setup.isEmpty()) {
+    if (variants.size() > 1 || !setup.isEmpty()) {
       text.line(
-          "start: {head-start: %ds}".formatted(WatchedCluster.QUIET.toSeconds()),
+          "start: {head-start: %ds}".formatted(WatchedCluster.QUIET_PERIOD.toSeconds()),
           "the first server starts alone");
     }
-    if (runsInData && ServerCommand.goRunInData(forms.getLast()).isEmpty()) {
+    if (runsInData && ServerCommand.goRunInData(variants.getLast()).isEmpty()) {
       text.line("folder: '{data}'", "servers write to their working directory");
     }
     finder
-        .member()
-        .map(it -> withLinks(it, forms + " " + templates))
+        .memberTemplate()
+        .map(it -> withLinks(it, variants + " " + templates))
         .ifPresent(member -> text.line("member: " + quoted(member)));
 
     if (!templates.isEmpty()) {
@@ -192,43 +196,47 @@ public final class WatchedDescription {
   }
 
   /**
-   * @param given the command and the files of the last server
+   * Writes the commands, roles and ports.
+   *
+   * @param lastServerConfig the command and the configuration files of the last server
    */
-  private void commandsAndPorts(List<String> forms, String given, boolean hasSetup) {
-    boolean areFixed = keepsPorts || (!hasSetup && ports.lacksPeers(given));
-    roles.describe(text, forms, finder.member().isPresent());
-    ServerCommand.questions(String.join(" ", forms), project, began)
+  private void describeCommandsAndPorts(
+      List<String> variants, String lastServerConfig, boolean hasSetup) {
+    boolean areFixed = keepsPorts || (!hasSetup && ports.lacksPeers(lastServerConfig));
+    roles.describe(text, variants, finder.memberTemplate().isPresent());
+    ServerCommand.questions(String.join(" ", variants), project, startTime)
         .forEach(question -> text.line("# " + OPEN + question));
-    ports.describe(text, areFixed ? "" : given);
+    ports.describe(text, areFixed ? "" : lastServerConfig);
   }
 
   /** The commands as they would be typed in the folder of the project. */
   private List<String> commands() {
     boolean hasVariables = servers.stream().anyMatch(it -> !it.variables().isEmpty());
     List<List<String>> commands =
-        each(at -> {
+        mapServers(at -> {
           List<String> words = new ArrayList<>(hasVariables ? List.of("env") : List.of());
           WatchedServer server = servers.get(at);
           words.addAll(server.variables());
-          for (String word : server.words()) {
+          for (String word : server.commandLine()) {
             boolean isClassPath =
                 !words.isEmpty() && words.getLast().matches("-cp|-classpath|--class-path");
             words.add(
                 isClassPath
                     ? ServerCommand.classPathFrom(project, server.folder(), word)
-                    : fromProject(server.folder(), word));
+                    : relativeToProject(server.folder(), word));
           }
           return words;
         });
-    // A first server often takes the default of a port, and then gets the option that the last has.
+    // A first server often uses a default port; its command then gets the port option of the last
+    // server.
     List<String> first = commands.getFirst();
     List<String> last = commands.getLast();
-    boolean isSameProgram = servers.getFirst().hasProgramOf(servers.getLast());
+    boolean isSameProgram = servers.getFirst().runsSameProgramAs(servers.getLast());
     for (int at = 1; isSameProgram && at < last.size(); at++) {
       for (List<Integer> numbers : ports.names().stream().map(ports::numbers).toList()) {
-        String own = numbers.getFirst().toString();
-        String word = last.get(at).replace(numbers.getLast().toString(), own);
-        if (!word.equals(last.get(at)) && !first.toString().contains(own)) {
+        String firstServerPort = numbers.getFirst().toString();
+        String word = last.get(at).replace(numbers.getLast().toString(), firstServerPort);
+        if (!word.equals(last.get(at)) && !first.toString().contains(firstServerPort)) {
           int from = last.get(at - 1).startsWith("-") && !word.startsWith("-") ? at - 1 : at;
           first.addAll(
               Math.min(from, first.size()),
@@ -236,10 +244,10 @@ public final class WatchedDescription {
         }
       }
     }
-    return commands.stream().map(ShellText::words).toList();
+    return commands.stream().map(ShellText::quoteAll).toList();
   }
 
-  private String fromProject(Path folder, String word) {
+  private String relativeToProject(Path folder, String word) {
     Path file = word.length() > 255 || word.isEmpty() ? folder : folder.resolve(word).normalize();
     boolean isMoved = word.startsWith("/") || !folder.equals(project);
     return isMoved && Files.isRegularFile(file) && file.startsWith(project)
@@ -248,9 +256,9 @@ public final class WatchedDescription {
   }
 
   private List<String> withData(List<ServerPaths> paths, List<String> texts) {
-    return each(at -> {
-      List<String> ofOthers = new ArrayList<>(texts);
-      return paths.get(at).withData(ofOthers.remove(/* index */ at), ofOthers);
+    return mapServers(at -> {
+      List<String> otherServersTexts = new ArrayList<>(texts);
+      return paths.get(at).withData(otherServersTexts.remove(/* index */ at), otherServersTexts);
     });
   }
 
@@ -260,17 +268,17 @@ public final class WatchedDescription {
    */
   private String setup(WatchedCluster cluster) {
     DescriptionText steps = new DescriptionText();
-    cluster.steps().stream()
+    cluster.setupCommands().stream()
         .map(finder::withPorts)
         .filter(NAMES_SERVER)
         .forEach(step -> steps.line("  - within: 20s\n    command: " + quoted(step)));
-    cluster.curls().forEach(arguments -> curlStep(arguments, steps));
+    cluster.curlCalls().forEach(arguments -> addCurlStep(arguments, steps));
     return finder.withPorts(steps.toString());
   }
 
-  private void curlStep(List<String> arguments, DescriptionText steps) {
-    String command = "curl " + ShellText.words(arguments);
-    // One port is that of the server to which it goes.
+  private void addCurlStep(List<String> arguments, DescriptionText steps) {
+    String command = "curl " + ShellText.quoteAll(arguments);
+    // A request that names only its own destination is not a setup step.
     if (finder.withPorts(command).split("\\{n\\d", -1).length <= 2) {
       return;
     }
@@ -290,7 +298,7 @@ public final class WatchedDescription {
         .toList();
   }
 
-  private <T> List<T> each(IntFunction<T> ofServer) {
+  private <T> List<T> mapServers(IntFunction<T> ofServer) {
     return IntStream.range(0, servers.size()).mapToObj(ofServer).toList();
   }
 }

@@ -18,7 +18,7 @@ record WatchedFiles(List<ServerPaths> servers, List<FileUse> uses) {
   private static final String SETTINGS =
       "(?!package\\.json)([\\w-]+/)?[\\w.-]+\\.(json|ya?ml|toml|ini|conf|cfg|properties|xml)";
 
-  /** The settings that servers have only read, by their names in a folder. */
+  /** The settings files that servers have read but not changed, relative to a folder. */
   List<String> settingsIn(Path folder) {
     List<Path> changed = Stream.concat(files(Use.WRITTEN), files(Use.REPLACED)).toList();
     return files(Use.READ)
@@ -29,16 +29,17 @@ record WatchedFiles(List<ServerPaths> servers, List<FileUse> uses) {
         .toList();
   }
 
-  /** The files that got the value of a write. */
+  /** The files that contain the value that the probe has written. */
   List<Path> data() {
     return Stream.concat(files(Use.WRITTEN), files(Use.REPLACED))
-        .filter(ServerPaths::hasValue)
+        .filter(ServerPaths::containsProbeValue)
         .toList();
   }
 
   /**
-   * A log is synced before other files. A file that is replaced as a whole is a snapshot if there
-   * is a log, and otherwise has the place of the log: each write replaces it.
+   * Writes which files are the log and the snapshot. Synced files are the first candidates for the
+   * log. A file that is replaced as a whole is a snapshot if there is a log; otherwise it counts as
+   * the log, since each write replaces it.
    */
   void describe(DescriptionText text) {
     List<Path> replaced = files(Use.REPLACED).toList();
@@ -61,7 +62,7 @@ record WatchedFiles(List<ServerPaths> servers, List<FileUse> uses) {
 
   private Stream<String> entry(String kind, Stream<Path> files) {
     return files
-        .filter(ServerPaths::hasValue)
+        .filter(ServerPaths::containsProbeValue)
         .flatMap(file -> pattern(file).stream())
         .limit(1)
         .map(pattern -> kind + ": '" + pattern + "'");

@@ -13,15 +13,15 @@ import minos.app.init.project.DescriptionText;
 /**
  * The ports of watched servers, and how a description lists them.
  *
- * @param byServer the numbers of each one's ports by name
+ * @param byServer for each server, its port numbers by name
  */
 record WatchedPorts(List<Map<String, Integer>> byServer) {
   static final String CLIENT = "client";
 
   /**
-   * The ports of the servers correspond by their order.
+   * Names the ports; ports at the same index of different servers get the same name.
    *
-   * @param clientIndex of the port for clients, among those of a server
+   * @param clientIndex the index of the client port among a server's ports
    */
   static WatchedPorts of(List<WatchedServer> servers, int clientIndex) {
     List<Map<String, Integer>> ports = new ArrayList<>();
@@ -46,49 +46,52 @@ record WatchedPorts(List<Map<String, Integer>> byServer) {
   }
 
   /**
-   * Whether the command and files of the last server tell it of no other, so that it must have
-   * their ports built in.
+   * Whether the last server's command and files mention no port of another server, so that these
+   * ports must be built in.
    */
-  boolean lacksPeers(String given) {
+  boolean lacksPeers(String lastServerConfig) {
     return byServer.size() > 1
         && byServer.subList(0, byServer.size() - 1).stream()
             .flatMap(it -> it.values().stream())
-            .noneMatch(port -> given.contains(port.toString()));
+            .noneMatch(port -> lastServerConfig.contains(port.toString()));
   }
 
   /**
-   * A port that a server is not given follows from one that it is given, or from its number.
+   * Writes the ports. A port that the server's configuration does not mention is derived from a
+   * mentioned port, or from the server's number.
    *
-   * @param given the command and the files of the last server; empty to keep all numbers
+   * @param lastServerConfig the command and the files of the last server; empty to keep all numbers
    */
-  void describe(DescriptionText text, String given) {
-    List<String> named =
+  void describe(DescriptionText text, String lastServerConfig) {
+    List<String> mentioned =
         names().stream()
-            .filter(name -> given.contains(numbers(name).getLast().toString()))
+            .filter(name -> lastServerConfig.contains(numbers(name).getLast().toString()))
             .toList();
-    List<String> entries = new ArrayList<>(named);
-    for (String name : names().stream().filter(it -> !named.contains(it)).toList()) {
-      Optional<String> sum =
-          named.stream()
-              .flatMap(base -> PlaceholderFinder.sum(base, numbers(name), numbers(base)).stream())
+    List<String> entries = new ArrayList<>(mentioned);
+    for (String name : names().stream().filter(it -> !mentioned.contains(it)).toList()) {
+      Optional<String> derivedPort =
+          mentioned.stream()
+              .flatMap(base ->
+                  PlaceholderFinder.offsetPlaceholder(base, numbers(name), numbers(base)).stream())
               .findFirst()
               .or(() -> fromNumber(name));
-      if (sum.isEmpty() && given.isEmpty()) {
+      if (derivedPort.isEmpty() && lastServerConfig.isEmpty()) {
         entries.add("{%s: %s}".formatted(name, numbers(name)));
         continue;
       }
-      if (sum.isEmpty()) {
+      if (derivedPort.isEmpty()) {
         text.line(
             "# %show do the servers learn the ports %s? Pass {%s} to them"
                 .formatted(OPEN, numbers(name), name));
       }
-      entries.add("{%s: %s}".formatted(name, sum.map(DescriptionText::quoted).orElse("optional")));
+      entries.add(
+          "{%s: %s}".formatted(name, derivedPort.map(DescriptionText::quoted).orElse("optional")));
     }
     text.line("ports: " + entries);
   }
 
   private Optional<String> fromNumber(String name) {
-    return PlaceholderFinder.sum(
+    return PlaceholderFinder.offsetPlaceholder(
         "number", numbers(name), IntStream.rangeClosed(1, byServer.size()).boxed().toList());
   }
 }

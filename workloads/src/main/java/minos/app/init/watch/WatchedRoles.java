@@ -7,31 +7,33 @@ import minos.app.init.project.DescriptionText;
 
 /**
  * Writes the commands and roles of watched servers: one role for all, or one for each program if
- * some stand behind a router.
+ * some servers are behind a router.
  *
- * @param asked the servers to which the user's examples go
+ * @param exampleTargets the servers that receive the user's example requests
  */
-record WatchedRoles(List<WatchedServer> servers, List<WatchedServer> asked) {
+record WatchedRoles(List<WatchedServer> servers, List<WatchedServer> exampleTargets) {
   boolean servesClients(WatchedServer server) {
-    return asked.stream().anyMatch(server::hasProgramOf);
+    return exampleTargets.stream().anyMatch(server::runsSameProgramAs);
   }
 
   /**
-   * @param commands by server; the last one is also that of all further servers
-   * @param arePeers whether they have one list of members
+   * Writes the commands and roles.
+   *
+   * @param commands the command of each server; the last also applies to all further servers
+   * @param arePeers whether the servers share one list of members
    */
   void describe(DescriptionText text, List<String> commands, boolean arePeers) {
     if (arePeers || servers.stream().allMatch(this::servesClients)) {
-      command(text, "", commands);
+      writeCommand(text, "", commands);
       text.line("roles: {server: {count: %d}}".formatted(servers.size()), "as many as were seen");
       return;
     }
     text.line("roles:", "one for each program");
-    List<String> ofClients = new ArrayList<>();
+    List<String> clientRoles = new ArrayList<>();
     int number = 0;
     for (List<Integer> role : byProgram()) {
       text.line("  role-%d:\n    count: %d".formatted(++number, role.size()));
-      command(
+      writeCommand(
           text,
           "    ",
           role.stream().map(at -> commands.get(Math.min(at, commands.size() - 1))).toList());
@@ -39,19 +41,19 @@ record WatchedRoles(List<WatchedServer> servers, List<WatchedServer> asked) {
         text.line("    after: role-" + (number - 1));
       }
       if (servesClients(servers.get(role.getFirst()))) {
-        ofClients.add("role-" + number);
+        clientRoles.add("role-" + number);
       }
     }
     text.line(
-        "clients: " + ofClients,
+        "clients: " + clientRoles,
         DescriptionText.OPEN + "do the other roles serve clients, too? Then add them here");
   }
 
-  /** Only neighbours share a role, so that the servers keep their numbers. */
+  /** Only consecutive servers share a role, so that the servers keep their numbers. */
   private List<List<Integer>> byProgram() {
     List<List<Integer>> roles = new ArrayList<>();
     for (int at = 0; at < servers.size(); at++) {
-      if (at == 0 || !servers.get(at).hasProgramOf(servers.get(at - 1))) {
+      if (at == 0 || !servers.get(at).runsSameProgramAs(servers.get(at - 1))) {
         roles.add(new ArrayList<>());
       }
       roles.getLast().add(at);
@@ -59,14 +61,14 @@ record WatchedRoles(List<WatchedServer> servers, List<WatchedServer> asked) {
     return roles;
   }
 
-  private static void command(DescriptionText text, String indent, List<String> forms) {
-    if (Set.copyOf(forms).size() == 1) {
-      text.line(indent + "command: " + DescriptionText.quoted(forms.getFirst()));
+  private static void writeCommand(DescriptionText text, String indent, List<String> variants) {
+    if (Set.copyOf(variants).size() == 1) {
+      text.line(indent + "command: " + DescriptionText.quoted(variants.getFirst()));
     } else {
       text.line(
           indent + "command:",
           DescriptionText.OPEN + "do these also restart a server that has joined before?");
-      forms.forEach(form -> text.line(indent + "  - " + DescriptionText.quoted(form)));
+      variants.forEach(form -> text.line(indent + "  - " + DescriptionText.quoted(form)));
     }
   }
 }

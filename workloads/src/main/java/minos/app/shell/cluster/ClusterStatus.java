@@ -27,12 +27,12 @@ import minos.time.Polling;
 /**
  * The status of all servers of a cluster at about the same time.
  *
- * @param known status of the servers that answered
- * @param silent why the others did not answer
+ * @param statuses status of the servers that answered
+ * @param errors why the others did not answer
  */
 public record ClusterStatus(
-    SortedMap<NodeId, ServerStatus> known, SortedMap<NodeId, String> silent) {
-  private static final Duration PATIENCE = Duration.ofSeconds(1);
+    SortedMap<NodeId, ServerStatus> statuses, SortedMap<NodeId, String> errors) {
+  private static final Duration STATUS_TIMEOUT = Duration.ofSeconds(1);
   private static final Duration ELECTION_LIMIT = Duration.ofSeconds(10);
 
   /** Sorts server names by their numbers: n2 before n10. */
@@ -43,8 +43,8 @@ public record ClusterStatus(
   /** Asks all servers at the same time, and waits at most one second for their answers. */
   public static ClusterStatus of(ShellCluster cluster) {
     Map<NodeId, CompletableFuture<ServerAdminResponse>> answers = new HashMap<>();
-    SortedMap<NodeId, ServerStatus> known = new TreeMap<>(BY_NUMBER);
-    SortedMap<NodeId, String> silent = new TreeMap<>(BY_NUMBER);
+    SortedMap<NodeId, ServerStatus> statuses = new TreeMap<>(BY_NUMBER);
+    SortedMap<NodeId, String> errors = new TreeMap<>(BY_NUMBER);
     try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
       cluster
           .addresses()
@@ -52,30 +52,33 @@ public record ClusterStatus(
               answers.put(
                   node,
                   CompletableFuture.supplyAsync(
-                      () -> ask(cluster.admin(PATIENCE), address), threads)));
+                      () -> requestStatus(cluster.admin(STATUS_TIMEOUT), address), threads)));
       answers.forEach((node, answer) -> {
         switch (answer.join()) {
-          case ServerStatus status when status.self().equals(node) -> known.put(node, status);
-          case ServerStatus status -> silent.put(node, "this is the address of " + status.self());
-          case ServerAdminResponse.Refused(String why) -> silent.put(node, why);
-          case ServerAdminResponse.LogEntries other -> silent.put(node, "unexpected answer");
-          case ServerAdminResponse.Done other -> silent.put(node, "unexpected answer");
+          case ServerStatus status when status.self().equals(node) -> statuses.put(node, status);
+          case ServerStatus status -> errors.put(node, "this is the address of " + status.self());
+          case ServerAdminResponse.Refused(String why) -> errors.put(node, why);
+          case ServerAdminResponse.LogEntries other -> errors.put(node, "unexpected answer");
+          case ServerAdminResponse.Done other -> errors.put(node, "unexpected answer");
         }
       });
     }
-    return new ClusterStatus(known, silent);
+    return new ClusterStatus(statuses, errors);
   }
 
-  /** Asks all servers until their status has what is wanted; empty after ten seconds. */
+  /**
+   * Polls all servers until the function returns a value for their status; empty after ten seconds.
+   */
   public static <T> Optional<T> await(
-      ShellCluster cluster, Function<ClusterStatus, Optional<T>> wanted) {
+      ShellCluster cluster, Function<ClusterStatus, Optional<T>> extractor) {
     AtomicReference<Optional<T>> found = new AtomicReference<>(Optional.empty());
     Polling.until(
-        ELECTION_LIMIT, () -> found.updateAndGet(none -> wanted.apply(of(cluster))).isPresent());
+        ELECTION_LIMIT, () -> found.updateAndGet(none -> extractor.apply(of(cluster))).isPresent());
     return found.get();
   }
 
-  private static ServerAdminResponse ask(ServerAdminClient admin, InetSocketAddress address) {
+  private static ServerAdminResponse requestStatus(
+      ServerAdminClient admin, InetSocketAddress address) {
     try {
       return admin.ask(address, new ServerAdminRequest.Status());
     } catch (IOException e) {
@@ -98,7 +101,7 @@ public record ClusterStatus(
 
   /** Status of the server with the newest log. */
   private Optional<ServerStatus> newest() {
-    return known.values().stream()
+    return statuses.values().stream()
         .max(
             Comparator.comparingLong(ServerStatus::term)
                 .thenComparingLong(status -> status.log().lastIndex()));
@@ -108,7 +111,7 @@ public record ClusterStatus(
    * The leader with the highest term. A partitioned server may still claim to lead an older one.
    */
   public Optional<ServerStatus> leader() {
-    return known.values().stream()
+    return statuses.values().stream()
         .filter(status -> status.role() == Role.LEADER)
         .max(Comparator.comparingLong(ServerStatus::term));
   }

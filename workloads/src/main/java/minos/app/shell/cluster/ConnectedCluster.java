@@ -19,7 +19,7 @@ import minos.secure.Credentials;
 
 /** A cluster that was already running when the shell connected to it. Not thread-safe. */
 public final class ConnectedCluster implements ShellCluster {
-  private static final Duration PATIENCE = Duration.ofSeconds(3);
+  private static final Duration STATUS_TIMEOUT = Duration.ofSeconds(3);
 
   private final Map<NodeId, InetSocketAddress> addresses;
   private final Credentials credentials;
@@ -33,34 +33,35 @@ public final class ConnectedCluster implements ShellCluster {
    * Connects to a cluster. It learns the addresses of other servers from the given ones; these may
    * not be reachable from here.
    *
-   * @param given at least one address
+   * @param seedAddresses at least one address
    * @throws ClusterFailed if no server answers
    */
-  public static ConnectedCluster to(List<HostPort> given, Credentials credentials)
+  public static ConnectedCluster to(List<HostPort> seedAddresses, Credentials credentials)
       throws ClusterFailed {
-    Map<NodeId, InetSocketAddress> found = new TreeMap<>();
+    Map<NodeId, InetSocketAddress> serverAddresses = new TreeMap<>();
     Map<NodeId, String> learned = new TreeMap<>();
-    List<String> silent = new ArrayList<>();
-    for (HostPort address : given) {
+    List<String> errors = new ArrayList<>();
+    for (HostPort address : seedAddresses) {
       try {
         ServerAdminResponse answer =
-            new ServerAdminClient(credentials, PATIENCE)
+            new ServerAdminClient(credentials, STATUS_TIMEOUT)
                 .ask(address.resolve(), new ServerAdminRequest.Status());
         if (answer instanceof ServerAdminResponse.ServerStatus status) {
-          found.put(status.self(), address.resolve());
+          serverAddresses.put(status.self(), address.resolve());
           learned.putAll(status.servers());
         } else {
-          silent.add(address + ": " + answer);
+          errors.add(address + ": " + answer);
         }
       } catch (IOException e) {
-        silent.add(address + ": " + e.getMessage());
+        errors.add(address + ": " + e.getMessage());
       }
     }
-    if (found.isEmpty()) {
-      throw new ClusterFailed("--connect: no server answers at " + String.join(", ", silent));
+    if (serverAddresses.isEmpty()) {
+      throw new ClusterFailed("--connect: no server answers at " + String.join(", ", errors));
     }
-    learned.forEach((node, address) -> found.computeIfAbsent(node, n -> resolved(address)));
-    return new ConnectedCluster(found, credentials);
+    learned.forEach(
+        (node, address) -> serverAddresses.computeIfAbsent(node, n -> resolved(address)));
+    return new ConnectedCluster(serverAddresses, credentials);
   }
 
   /**
@@ -86,19 +87,20 @@ public final class ConnectedCluster implements ShellCluster {
   }
 
   /** Adds the address of a server, which need not be a member yet. */
-  public void learn(NodeId node, HostPort address) {
+  public void addAddress(NodeId node, HostPort address) {
     addresses.put(node, address.resolve());
   }
 
   @Override
-  public void leave(NodeId node) {
+  public void removeServer(NodeId node) {
     addresses.remove(node);
   }
 
   @Override
-  public void follow(Membership now) {
-    addresses.keySet().retainAll(now.members().keySet());
-    now.members()
+  public void adoptMembership(Membership membership) {
+    addresses.keySet().retainAll(membership.members().keySet());
+    membership
+        .members()
         .forEach((node, member) ->
             addresses.computeIfAbsent(node, unknown -> resolved(member.address())));
   }

@@ -39,17 +39,17 @@ public final class EmbeddedCluster implements ShellCluster {
 
   private final Path folder;
   private final boolean temporary;
-  private final ServerList roster;
+  private final ServerList serverList;
   private final Consumer<String> notice;
-  private final Map<NodeId, Running> running = new TreeMap<>();
+  private final Map<NodeId, RunningServer> running = new TreeMap<>();
 
-  private record Running(KvServer server, PrintStream log) {}
+  private record RunningServer(KvServer server, PrintStream log) {}
 
   private EmbeddedCluster(
-      Path folder, boolean temporary, ServerList roster, Consumer<String> notice) {
+      Path folder, boolean temporary, ServerList serverList, Consumer<String> notice) {
     this.folder = folder;
     this.temporary = temporary;
-    this.roster = roster;
+    this.serverList = serverList;
     this.notice = notice;
   }
 
@@ -83,7 +83,7 @@ public final class EmbeddedCluster implements ShellCluster {
 
   @Override
   public synchronized Map<NodeId, InetSocketAddress> addresses() {
-    return Collections.unmodifiableMap(roster.present());
+    return Collections.unmodifiableMap(serverList.currentAddresses());
   }
 
   @Override
@@ -114,8 +114,8 @@ public final class EmbeddedCluster implements ShellCluster {
               ServerOptions.parse(arguments(node)),
               RaftRules.OF_THE_PAPER,
               new ConsoleLog(node, log),
-              why -> gaveUp(node, why));
-      running.put(node, new Running(server, log));
+              why -> onServerFailure(node, why));
+      running.put(node, new RunningServer(server, log));
     } catch (IOException | IllegalArgumentException e) {
       if (log != null) {
         log.close();
@@ -129,9 +129,9 @@ public final class EmbeddedCluster implements ShellCluster {
         "--id",
         node.name(),
         "--peers",
-        roster.peersOf(node),
+        serverList.peersOf(node),
         "--cluster",
-        roster.joins(node) ? "join" : "new",
+        serverList.wasAddedLater(node) ? "join" : "new",
         "--data",
         folder.resolve(node.name()).toString());
   }
@@ -149,33 +149,33 @@ public final class EmbeddedCluster implements ShellCluster {
     }
     if (!addresses().containsKey(node)) {
       try {
-        roster.add(node);
+        serverList.add(node);
         start(node);
       } catch (IOException e) {
         throw new ClusterFailed("cannot start " + node + ": " + e.getMessage(), e);
       } catch (ClusterFailed e) {
-        leave(node);
+        removeServer(node);
         throw e;
       }
     }
-    return roster.address(node);
+    return serverList.address(node);
   }
 
   @Override
-  public synchronized void leave(NodeId node) throws ClusterFailed {
+  public synchronized void removeServer(NodeId node) throws ClusterFailed {
     kill(node);
     try {
-      roster.drop(node);
+      serverList.markRemoved(node);
     } catch (IOException e) {
       throw new ClusterFailed("cannot remove " + node + ": " + e.getMessage(), e);
     }
   }
 
   @Override
-  public synchronized void follow(Membership now) throws ClusterFailed {
+  public synchronized void adoptMembership(Membership membership) throws ClusterFailed {
     for (NodeId node : addresses().keySet()) {
-      if (!now.members().containsKey(node)) {
-        leave(node);
+      if (!membership.members().containsKey(node)) {
+        removeServer(node);
       }
     }
   }
@@ -186,7 +186,7 @@ public final class EmbeddedCluster implements ShellCluster {
    * @throws ClusterFailed if its threads or sockets do not close
    */
   public synchronized void kill(NodeId node) throws ClusterFailed {
-    Running killed = running.remove(node);
+    RunningServer killed = running.remove(node);
     if (killed != null) {
       try (PrintStream log = killed.log()) {
         killed.server().kill();
@@ -201,7 +201,7 @@ public final class EmbeddedCluster implements ShellCluster {
    * Reports that a server has failed, and stops it on another thread, since the server's own thread
    * calls this method.
    */
-  private void gaveUp(NodeId node, Throwable why) {
+  private void onServerFailure(NodeId node, Throwable why) {
     notice.accept(node + " stopped: " + why + "; see " + folder.resolve(node + ".log"));
     Thread.ofVirtual()
         .start(() -> {
@@ -215,10 +215,10 @@ public final class EmbeddedCluster implements ShellCluster {
 
   @Override
   public synchronized void close() throws ClusterFailed {
-    Map<NodeId, Running> all = new HashMap<>(running);
+    Map<NodeId, RunningServer> all = new HashMap<>(running);
     running.clear();
     try {
-      for (Running one : all.values()) {
+      for (RunningServer one : all.values()) {
         one.server().close();
         one.log().close();
       }

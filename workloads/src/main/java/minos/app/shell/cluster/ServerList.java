@@ -27,16 +27,18 @@ final class ServerList {
   private static final String LEFT = "left";
 
   private final Path file;
-  private final Map<NodeId, Seat> seats = new LinkedHashMap<>();
+  private final Map<NodeId, ServerEntry> entries = new LinkedHashMap<>();
 
   /**
+   * One server in the list.
+   *
    * @param joined whether the server was added later
    * @param left whether the server was removed
    */
-  private record Seat(HostPort address, boolean joined, boolean left) {
-    static Seat parse(String text) {
+  private record ServerEntry(HostPort address, boolean joined, boolean left) {
+    static ServerEntry parse(String text) {
       List<String> words = List.of(text.split(" "));
-      return new Seat(
+      return new ServerEntry(
           HostPort.parse(words.getFirst()), words.contains(JOINED), words.contains(LEFT));
     }
 
@@ -53,33 +55,33 @@ final class ServerList {
   /**
    * Reads the list in the folder; creates one with the servers n1, n2 and so on if there is none.
    *
-   * @param founders number of initial servers
+   * @param initialCount number of initial servers
    * @throws ClusterFailed if the existing cluster has another number
    */
-  static ServerList open(Path folder, int founders) throws IOException, ClusterFailed {
-    ServerList roster = new ServerList(folder.resolve(FILE));
-    if (Files.exists(roster.file)) {
-      roster.read();
+  static ServerList open(Path folder, int initialCount) throws IOException, ClusterFailed {
+    ServerList list = new ServerList(folder.resolve(FILE));
+    if (Files.exists(list.file)) {
+      list.read();
     } else {
-      for (int i = 0; i < founders; i++) {
-        roster.seats.put(new NodeId("n" + (i + 1)), new Seat(freeAddress(), false, false));
+      for (int i = 0; i < initialCount; i++) {
+        list.entries.put(new NodeId("n" + (i + 1)), new ServerEntry(freeAddress(), false, false));
       }
-      roster.write();
+      list.write();
     }
-    long begun = roster.seats.values().stream().filter(seat -> !seat.joined()).count();
-    if (begun != founders) {
+    long storedCount = list.entries.values().stream().filter(entry -> !entry.joined()).count();
+    if (storedCount != initialCount) {
       throw new ClusterFailed(
-          folder + " has a cluster of " + begun + " nodes; use --nodes " + begun);
+          folder + " has a cluster of " + storedCount + " nodes; use --nodes " + storedCount);
     }
-    return roster;
+    return list;
   }
 
   /** The addresses of all servers except removed ones. */
-  Map<NodeId, InetSocketAddress> present() {
+  Map<NodeId, InetSocketAddress> currentAddresses() {
     Map<NodeId, InetSocketAddress> present = new LinkedHashMap<>();
-    seats.forEach((node, seat) -> {
-      if (!seat.left()) {
-        present.put(node, seat.address().resolve());
+    entries.forEach((node, entry) -> {
+      if (!entry.left()) {
+        present.put(node, entry.address().resolve());
       }
     });
     return present;
@@ -87,12 +89,12 @@ final class ServerList {
 
   /** The address of a server, even if it was removed. */
   HostPort address(NodeId node) {
-    return seat(node).address();
+    return entry(node).address();
   }
 
   /** Whether the server was added after the cluster had started. */
-  boolean joins(NodeId node) {
-    return seat(node).joined();
+  boolean wasAddedLater(NodeId node) {
+    return entry(node).joined();
   }
 
   /**
@@ -100,41 +102,41 @@ final class ServerList {
    * and the server itself.
    */
   String peersOf(NodeId self) {
-    return seats.entrySet().stream()
-        .filter(seat -> !seat.getValue().joined() || seat.getKey().equals(self))
-        .map(seat -> seat.getKey() + "=" + seat.getValue().address())
+    return entries.entrySet().stream()
+        .filter(entry -> !entry.getValue().joined() || entry.getKey().equals(self))
+        .map(entry -> entry.getKey() + "=" + entry.getValue().address())
         .collect(Collectors.joining(","));
   }
 
   /** Adds a server, or restores one that was removed. */
   void add(NodeId node) throws IOException {
-    Seat before = seats.get(node);
-    seats.put(
+    ServerEntry before = entries.get(node);
+    entries.put(
         node,
         before == null
-            ? new Seat(freeAddress(), true, false)
-            : new Seat(before.address(), before.joined(), false));
+            ? new ServerEntry(freeAddress(), true, false)
+            : new ServerEntry(before.address(), before.joined(), false));
     write();
   }
 
   /** Marks a server as removed. */
-  void drop(NodeId node) throws IOException {
-    Seat before = seat(node);
-    seats.put(node, new Seat(before.address(), before.joined(), true));
+  void markRemoved(NodeId node) throws IOException {
+    ServerEntry before = entry(node);
+    entries.put(node, new ServerEntry(before.address(), before.joined(), true));
     write();
   }
 
-  private Seat seat(NodeId node) {
-    return Objects.requireNonNull(seats.get(node), node::name);
+  private ServerEntry entry(NodeId node) {
+    return Objects.requireNonNull(entries.get(node), node::name);
   }
 
   private void read() throws IOException, ClusterFailed {
     for (String line : Files.readAllLines(file)) {
       int equals = line.indexOf('=');
       try {
-        seats.put(
+        entries.put(
             new NodeId(line.substring(0, Math.max(0, equals))),
-            Seat.parse(line.substring(equals + 1)));
+            ServerEntry.parse(line.substring(equals + 1)));
       } catch (IllegalArgumentException e) {
         throw new ClusterFailed(file + ": '" + line + "' does not have the form NAME=HOST:PORT", e);
       }
@@ -143,7 +145,7 @@ final class ServerList {
 
   private void write() throws IOException {
     List<String> lines = new ArrayList<>();
-    seats.forEach((node, seat) -> lines.add(node + "=" + seat));
+    entries.forEach((node, entry) -> lines.add(node + "=" + entry));
     Files.write(file, lines);
   }
 

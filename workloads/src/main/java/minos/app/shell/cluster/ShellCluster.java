@@ -19,8 +19,8 @@ public sealed interface ShellCluster extends AutoCloseable
   Credentials credentials();
 
   /** Creates a client for admin requests. */
-  default ServerAdminClient admin(Duration patience) {
-    return new ServerAdminClient(credentials(), patience);
+  default ServerAdminClient admin(Duration timeout) {
+    return new ServerAdminClient(credentials(), timeout);
   }
 
   /**
@@ -28,14 +28,14 @@ public sealed interface ShellCluster extends AutoCloseable
    *
    * @throws ClusterFailed with a one-line message
    */
-  void follow(Membership now) throws ClusterFailed;
+  void adoptMembership(Membership membership) throws ClusterFailed;
 
   /**
    * Forgets a server that is not a member, and stops it if the shell started it. Its data stays.
    *
    * @throws ClusterFailed with a one-line message
    */
-  void leave(NodeId node) throws ClusterFailed;
+  void removeServer(NodeId node) throws ClusterFailed;
 
   /** Stops the servers, if this shell has started them. */
   @Override

@@ -19,7 +19,7 @@ import minos.text.ClosestMatch;
 
 /** Commands that inspect, stop, start and disconnect servers. */
 final class ClusterVerbs {
-  private static final Duration PATIENCE = Duration.ofSeconds(3);
+  private static final Duration ADMIN_TIMEOUT = Duration.ofSeconds(3);
   private static final int LOG_LINES = 20;
 
   private ClusterVerbs() {}
@@ -46,13 +46,13 @@ final class ClusterVerbs {
   }
 
   private static VerbResult status(ShellSession session) {
-    ClusterStatus survey = ClusterStatus.of(session.cluster());
+    ClusterStatus clusterStatus = ClusterStatus.of(session.cluster());
     String summary =
-        survey
+        clusterStatus
             .leader()
             .map(leader -> leader.self() + " leads term " + leader.term())
             .orElse("no leader");
-    return new VerbResult.Ok(summary, StatusText.table(survey));
+    return new VerbResult.Ok(summary, StatusText.table(clusterStatus));
   }
 
   private static VerbResult log(ShellSession session, List<String> arguments)
@@ -60,13 +60,13 @@ final class ClusterVerbs {
     int count = arguments.isEmpty() ? LOG_LINES : ShellWords.count(arguments.getFirst());
     ServerStatus leader = LeaderWait.leader(session);
     List<String> lines = new ArrayList<>();
-    lines.add(LogEntryText.head());
+    lines.add(LogEntryText.header());
     long requested = Math.max(1, leader.log().lastIndex() - count + 1);
     long next = Math.max(leader.log().firstIndex(), requested);
     while (next <= leader.log().lastIndex()) {
       ServerAdminRequest wanted =
           new ServerAdminRequest.Entries(next, (int) (leader.log().lastIndex() - next + 1));
-      if (!(ask(session, leader.self(), wanted)
+      if (!(sendAdminRequest(session, leader.self(), wanted)
               instanceof ServerAdminResponse.LogEntries(long commit, List<Entry> entries))
           || entries.isEmpty()
           || entries.getFirst().index() != next) {
@@ -78,20 +78,20 @@ final class ClusterVerbs {
       }
       next = entries.getLast().index() + 1;
     }
-    String before =
+    String snapshotNote =
         requested < leader.log().firstIndex()
             ? "; entries before " + leader.log().firstIndex() + " are only in the snapshot"
             : "";
-    return new VerbResult.Ok("log of " + leader.self() + before, lines);
+    return new VerbResult.Ok("log of " + leader.self() + snapshotNote, lines);
   }
 
   private static VerbResult kill(ShellSession session, List<String> arguments)
       throws ClusterFailed {
-    EmbeddedCluster cluster = embedded(session, "kill");
+    EmbeddedCluster cluster = requireEmbedded(session, "kill");
     NodeId node =
         arguments.isEmpty()
             ? LeaderWait.leader(session).self()
-            : known(session, arguments.getFirst());
+            : requireKnownNode(session, arguments.getFirst());
     if (!cluster.running().contains(node)) {
       throw new ClusterFailed(node + " is not running");
     }
@@ -101,8 +101,8 @@ final class ClusterVerbs {
 
   private static VerbResult start(ShellSession session, List<String> arguments)
       throws ClusterFailed {
-    EmbeddedCluster cluster = embedded(session, "start");
-    NodeId node = known(session, arguments.getFirst());
+    EmbeddedCluster cluster = requireEmbedded(session, "start");
+    NodeId node = requireKnownNode(session, arguments.getFirst());
     if (cluster.running().contains(node)) {
       throw new ClusterFailed(node + " is already running");
     }
@@ -112,8 +112,8 @@ final class ClusterVerbs {
 
   private static VerbResult restart(ShellSession session, List<String> arguments)
       throws ClusterFailed {
-    EmbeddedCluster cluster = embedded(session, "restart");
-    NodeId node = known(session, arguments.getFirst());
+    EmbeddedCluster cluster = requireEmbedded(session, "restart");
+    NodeId node = requireKnownNode(session, arguments.getFirst());
     cluster.kill(node);
     cluster.start(node);
     return LeaderWait.untilFollowed(session, node, "is restarted");
@@ -121,19 +121,20 @@ final class ClusterVerbs {
 
   private static VerbResult detach(ShellSession session, List<String> arguments)
       throws ClusterFailed, IOException {
-    NodeId node = known(session, arguments.getFirst());
-    done(ask(session, node, new ServerAdminRequest.Detach()));
+    NodeId node = requireKnownNode(session, arguments.getFirst());
+    requireDone(sendAdminRequest(session, node, new ServerAdminRequest.Detach()));
     return LeaderWait.untilReplaced(session, node, "is disconnected");
   }
 
   private static VerbResult attach(ShellSession session, List<String> arguments)
       throws ClusterFailed, IOException {
-    NodeId node = known(session, arguments.getFirst());
-    done(ask(session, node, new ServerAdminRequest.Attach()));
+    NodeId node = requireKnownNode(session, arguments.getFirst());
+    requireDone(sendAdminRequest(session, node, new ServerAdminRequest.Attach()));
     return LeaderWait.untilFollowed(session, node, "is reconnected");
   }
 
-  private static EmbeddedCluster embedded(ShellSession session, String verb) throws ClusterFailed {
+  private static EmbeddedCluster requireEmbedded(ShellSession session, String verb)
+      throws ClusterFailed {
     return switch (session.cluster()) {
       case EmbeddedCluster cluster -> cluster;
       case ConnectedCluster cluster ->
@@ -142,9 +143,11 @@ final class ClusterVerbs {
   }
 
   /**
+   * Returns the id of a server.
+   *
    * @throws ClusterFailed if the cluster has no server of this name
    */
-  static NodeId known(ShellSession session, String name) throws ClusterFailed {
+  static NodeId requireKnownNode(ShellSession session, String name) throws ClusterFailed {
     NodeId node = new NodeId(name);
     if (!session.cluster().addresses().containsKey(node)) {
       throw new ClusterFailed(
@@ -156,19 +159,19 @@ final class ClusterVerbs {
     return node;
   }
 
-  private static ServerAdminResponse ask(
+  private static ServerAdminResponse sendAdminRequest(
       ShellSession session, NodeId node, ServerAdminRequest request) throws IOException {
     try {
       return session
           .cluster()
-          .admin(PATIENCE)
+          .admin(ADMIN_TIMEOUT)
           .ask(Objects.requireNonNull(session.cluster().addresses().get(node)), request);
     } catch (IOException e) {
       throw new IOException(node + ": " + e.getMessage(), e);
     }
   }
 
-  private static void done(ServerAdminResponse response) throws ClusterFailed {
+  private static void requireDone(ServerAdminResponse response) throws ClusterFailed {
     if (!(response instanceof ServerAdminResponse.Done)) {
       throw new ClusterFailed("refused: " + response);
     }

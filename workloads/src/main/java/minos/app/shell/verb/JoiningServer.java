@@ -18,6 +18,8 @@ import minos.raft.NodeId;
  */
 record JoiningServer(NodeId node, Optional<HostPort> address) {
   /**
+   * Parses a shell argument.
+   *
    * @param word {@code NODE} or {@code NODE=HOST:PORT}
    * @throws IllegalArgumentException with a one-line message
    */
@@ -36,7 +38,7 @@ record JoiningServer(NodeId node, Optional<HostPort> address) {
    * @throws ClusterFailed if the server cannot be started
    * @throws IllegalArgumentException if the address is missing, or not allowed
    */
-  String joinAddress(ShellSession session) throws ClusterFailed {
+  String prepareJoin(ShellSession session) throws ClusterFailed {
     return switch (session.cluster()) {
       case EmbeddedCluster cluster -> {
         if (address.isPresent()) {
@@ -46,7 +48,7 @@ record JoiningServer(NodeId node, Optional<HostPort> address) {
         yield cluster.join(node).toString();
       }
       case ConnectedCluster cluster -> {
-        address.ifPresent(given -> cluster.learn(node, given));
+        address.ifPresent(given -> cluster.addAddress(node, given));
         yield address
             .map(HostPort::toString)
             .or(() -> knownAddress(session))
@@ -60,8 +62,8 @@ record JoiningServer(NodeId node, Optional<HostPort> address) {
   /** The address of a server that is already a member, such as a learner. */
   private Optional<String> knownAddress(ShellSession session) {
     return session.administer(new ClusterAdminRequest.Members())
-            instanceof CallOutcome.Administered(ClusterView now)
-        ? Optional.ofNullable(now.membership().members().get(node)).map(Member::address)
+            instanceof CallOutcome.Administered(ClusterView view)
+        ? Optional.ofNullable(view.membership().members().get(node)).map(Member::address)
         : Optional.empty();
   }
 }

@@ -13,6 +13,8 @@ final class LeaderWait {
   private LeaderWait() {}
 
   /**
+   * Returns the status of the current leader.
+   *
    * @throws ClusterFailed if there is no leader
    */
   static ServerStatus leader(ShellSession session) throws ClusterFailed {
@@ -24,70 +26,74 @@ final class LeaderWait {
   /**
    * Waits until another server is leader; returns at once if there is no majority.
    *
-   * @param what what happened to the lost server: {@code is killed}
+   * @param event what happened to the lost server: {@code is killed}
    */
-  static VerbResult untilReplaced(ShellSession session, NodeId gone, String what) {
-    long began = session.nanos();
+  static VerbResult untilReplaced(ShellSession session, NodeId gone, String event) {
+    long startNanos = session.nanos();
     ClusterStatus first = ClusterStatus.of(session.cluster());
     Set<NodeId> known = first.voters();
     Set<NodeId> voters = known.isEmpty() ? session.cluster().addresses().keySet() : known;
     int needed = voters.size() / 2 + 1;
-    int left = connected(first, voters, gone);
+    int left = countConnectedVoters(first, voters, gone);
     if (left < needed) {
       return VerbResult.ok(
           "%s %s; no leader is possible: %d of %d voters left, %d needed"
-              .formatted(gone, what, left, voters.size(), needed));
+              .formatted(gone, event, left, voters.size(), needed));
     }
-    String now =
-        ClusterStatus.await(session.cluster(), survey -> leaderOtherThan(gone, survey))
+    String leaderText =
+        ClusterStatus.await(
+                session.cluster(), clusterStatus -> leaderOtherThan(gone, clusterStatus))
             .map(leader -> leader.self() + " leads term " + leader.term() + ",")
             .orElse("no leader");
-    String took = Durations.readable(session.nanos() - began);
-    return VerbResult.ok(gone + " " + what + "; " + now + " after " + took);
+    String took = Durations.readable(session.nanos() - startNanos);
+    return VerbResult.ok(gone + " " + event + "; " + leaderText + " after " + took);
   }
 
   /**
    * Waits until a server follows the same leader as the others.
    *
-   * @param what what happened to the server: {@code is started}
+   * @param event what happened to the server: {@code is started}
    */
-  static VerbResult untilFollowed(ShellSession session, NodeId back, String what) {
-    String now =
-        ClusterStatus.await(session.cluster(), survey -> following(back, survey))
+  static VerbResult untilFollowed(ShellSession session, NodeId server, String event) {
+    String leaderText =
+        ClusterStatus.await(session.cluster(), clusterStatus -> following(server, clusterStatus))
             .orElse("has no leader yet");
-    return VerbResult.ok(back + " " + what + ", and " + now);
+    return VerbResult.ok(server + " " + event + ", and " + leaderText);
   }
 
-  /** Says whom a server follows; empty unless that is the leader of the others. */
-  private static Optional<String> following(NodeId server, ClusterStatus survey) {
-    ServerStatus own = survey.known().get(server);
-    return survey
+  /** Describes which leader a server follows; empty unless it is the cluster's current leader. */
+  private static Optional<String> following(NodeId server, ClusterStatus clusterStatus) {
+    ServerStatus serverStatus = clusterStatus.statuses().get(server);
+    return clusterStatus
         .leader()
         .filter(it ->
-            own != null && own.term() == it.term() && own.leader().equals(Optional.of(it.self())))
+            serverStatus != null
+                && serverStatus.term() == it.term()
+                && serverStatus.leader().equals(Optional.of(it.self())))
         .map(it ->
             (it.self().equals(server) ? "leads" : "follows " + it.self() + " in")
                 + " term "
                 + it.term());
   }
 
-  private static Optional<ServerStatus> leaderOtherThan(NodeId gone, ClusterStatus survey) {
-    return survey
+  private static Optional<ServerStatus> leaderOtherThan(NodeId gone, ClusterStatus clusterStatus) {
+    return clusterStatus
         .leader()
         .filter(leader -> !leader.self().equals(gone) && !leader.detached())
-        .filter(leader -> isNewest(leader, survey));
+        .filter(leader -> isNewest(leader, clusterStatus));
   }
 
   /** Whether the leader has the newest term; one of an older term steps down soon. */
-  private static boolean isNewest(ServerStatus leader, ClusterStatus survey) {
-    return survey.known().values().stream()
+  private static boolean isNewest(ServerStatus leader, ClusterStatus clusterStatus) {
+    return clusterStatus.statuses().values().stream()
         .filter(status -> !status.detached())
         .allMatch(status -> status.term() <= leader.term());
   }
 
-  private static int connected(ClusterStatus survey, Set<NodeId> voters, NodeId gone) {
+  private static int countConnectedVoters(
+      ClusterStatus clusterStatus, Set<NodeId> voters, NodeId gone) {
     return (int)
-        survey.known().values().stream()
+        clusterStatus.statuses().values().stream()
             .filter(status -> !status.detached() && !status.self().equals(gone))
             .filter(status -> voters.contains(status.self()))
             .count();

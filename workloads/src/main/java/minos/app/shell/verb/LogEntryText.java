@@ -23,7 +23,7 @@ final class LogEntryText {
   }
 
   /** Formats the headings of the columns. */
-  static String head() {
+  static String header() {
     return "%7s  %4s  %s".formatted("index", "term", "command");
   }
 
@@ -39,38 +39,41 @@ final class LogEntryText {
     return switch (command) {
       case Command.OpenSession() -> "open a session";
       case Command.InSession(long session, long sequence, long acknowledged, Change change) ->
-          typed(change) + "  (session " + session + ", " + sequence + ")";
+          asShellCommand(change) + "  (session " + session + ", " + sequence + ")";
     };
   }
 
-  private static String typed(Change change) {
+  private static String asShellCommand(Change change) {
     return switch (change) {
-      case Change.Put(String key, String value) -> words("put", key, value);
+      case Change.Put(String key, String value) -> commandLine("put", key, value);
       case Change.CompareAndSet(String key, String expected, String value) ->
-          words("cas", key, expected, value);
-      case Change.Delete(String key) -> words("delete", key);
-      case StoredCounter.Add(String name, long amount) -> words("add", name, "" + amount);
-      case StoredSet.Add(String name, String element) -> words("sadd", name, element);
-      case StoredSet.Remove(String name, String element) -> words("srem", name, element);
-      case StoredList.Append(String name, String element) -> words("append", name, element);
-      case StoredQueue.Create(String label) -> words("create_queue", label);
-      case StoredQueue.Push(long id, String item) -> words("push", "" + id, item);
-      case StoredQueue.Pop(long id) -> words("pop", "" + id);
-      case StoredLock.Acquire(String name, String owner) -> words("lock", name, owner);
-      case StoredLock.Release(String name, String owner) -> words("unlock", name, owner);
+          commandLine("cas", key, expected, value);
+      case Change.Delete(String key) -> commandLine("delete", key);
+      case StoredCounter.Add(String name, long amount) -> commandLine("add", name, "" + amount);
+      case StoredSet.Add(String name, String element) -> commandLine("sadd", name, element);
+      case StoredSet.Remove(String name, String element) -> commandLine("srem", name, element);
+      case StoredList.Append(String name, String element) -> commandLine("append", name, element);
+      case StoredQueue.Create(String label) -> commandLine("create_queue", label);
+      case StoredQueue.Push(long id, String item) -> commandLine("push", "" + id, item);
+      case StoredQueue.Pop(long id) -> commandLine("pop", "" + id);
+      case StoredLock.Acquire(String name, String owner) -> commandLine("lock", name, owner);
+      case StoredLock.Release(String name, String owner) -> commandLine("unlock", name, owner);
       case ListTransaction(List<ListTransaction.Step> steps) ->
-          steps.stream().map(LogEntryText::typed).collect(Collectors.joining(" ", "txn ", ""));
+          steps.stream()
+              .map(LogEntryText::asShellCommand)
+              .collect(Collectors.joining(" ", "txn ", ""));
     };
   }
 
-  private static String typed(ListTransaction.Step step) {
+  private static String asShellCommand(ListTransaction.Step step) {
     return switch (step) {
-      case ListTransaction.Append(String name, String element) -> words("append", name, element);
-      case ListTransaction.Read(String name) -> words("read", name);
+      case ListTransaction.Append(String name, String element) ->
+          commandLine("append", name, element);
+      case ListTransaction.Read(String name) -> commandLine("read", name);
     };
   }
 
-  private static String words(String verb, String... arguments) {
+  private static String commandLine(String verb, String... arguments) {
     return List.of(arguments).stream()
         .map(ShellWords::quotedIfNeeded)
         .collect(Collectors.joining(" ", verb + " ", ""));

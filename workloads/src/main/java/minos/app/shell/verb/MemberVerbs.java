@@ -24,9 +24,9 @@ import minos.text.TextTable;
 
 /** Commands that change the members and the leader. */
 final class MemberVerbs {
-  private static final String ADD = "members add NODE[=HOST:PORT] [learner]";
-  private static final String REMOVE = "members remove NODE";
-  private static final String REPLACE = "members replace OLD NEW...";
+  private static final String ADD_USAGE = "members add NODE[=HOST:PORT] [learner]";
+  private static final String REMOVE_USAGE = "members remove NODE";
+  private static final String REPLACE_USAGE = "members replace OLD NEW...";
 
   private static final MembershipChange NO_CHANGE =
       new MembershipChange(new TreeMap<>(), new TreeMap<>(), new TreeSet<>());
@@ -41,7 +41,8 @@ final class MemberVerbs {
             MemberVerbs::transfer),
         Verb.of(
             "members [add|remove|replace] [NODE...]",
-            "show the members, or change them: " + String.join(", ", ADD, REMOVE, REPLACE),
+            "show the members, or change them: "
+                + String.join(", ", ADD_USAGE, REMOVE_USAGE, REPLACE_USAGE),
             MemberVerbs::members));
   }
 
@@ -62,23 +63,23 @@ final class MemberVerbs {
     return switch (arguments.getFirst().toLowerCase(Locale.ROOT)) {
       case "add" -> {
         boolean learner = nodes.size() == 2 && nodes.get(1).equals("learner");
-        need(nodes.size() == 1 || learner, ADD);
+        requireUsage(nodes.size() == 1 || learner, ADD_USAGE);
         yield change(
             session,
             NO_CHANGE,
-            joining(nodes.subList(0, 1)),
+            parseNewServers(nodes.subList(0, 1)),
             learner ? MembershipChange::addLearner : MembershipChange::add);
       }
       case "remove" -> {
-        need(nodes.size() == 1, REMOVE);
-        yield change(session, leaving(session, nodes), List.of(), MembershipChange::add);
+        requireUsage(nodes.size() == 1, REMOVE_USAGE);
+        yield change(session, removal(session, nodes), List.of(), MembershipChange::add);
       }
       case "replace" -> {
-        need(nodes.size() >= 2, REPLACE);
+        requireUsage(nodes.size() >= 2, REPLACE_USAGE);
         yield change(
             session,
-            leaving(session, nodes),
-            joining(nodes.subList(1, nodes.size())),
+            removal(session, nodes),
+            parseNewServers(nodes.subList(1, nodes.size())),
             MembershipChange::add);
       }
       default ->
@@ -89,17 +90,17 @@ final class MemberVerbs {
   }
 
   /** The change that removes a server. Rejects unknown names, which the cluster would ignore. */
-  private static MembershipChange leaving(ShellSession session, List<String> nodes)
+  private static MembershipChange removal(ShellSession session, List<String> nodes)
       throws ClusterFailed {
-    return MembershipChange.remove(ClusterVerbs.known(session, nodes.getFirst()));
+    return MembershipChange.remove(ClusterVerbs.requireKnownNode(session, nodes.getFirst()));
   }
 
-  private static List<JoiningServer> joining(List<String> words) {
+  private static List<JoiningServer> parseNewServers(List<String> words) {
     return words.stream().map(JoiningServer::parse).toList();
   }
 
-  private static void need(boolean right, String usage) {
-    if (!right) {
+  private static void requireUsage(boolean isValid, String usage) {
+    if (!isValid) {
       throw new IllegalArgumentException("usage: " + usage);
     }
   }
@@ -110,7 +111,8 @@ final class MemberVerbs {
       return ReplyText.result(outcome);
     }
     switch (session.cluster()) {
-      case ConnectedCluster cluster -> session.follow(view.membership()); // others may change it
+      case ConnectedCluster cluster ->
+          session.adoptMembership(view.membership()); // others may change it
       case EmbeddedCluster cluster -> {}
     }
     return new VerbResult.Ok(
@@ -121,30 +123,30 @@ final class MemberVerbs {
   /** Starts new servers before the change, and stops them again if it is rejected. */
   private static VerbResult change(
       ShellSession session,
-      MembershipChange leaving,
-      List<JoiningServer> coming,
-      BiFunction<NodeId, String, MembershipChange> joining)
+      MembershipChange removal,
+      List<JoiningServer> newServers,
+      BiFunction<NodeId, String, MembershipChange> addition)
       throws ClusterFailed {
     Set<NodeId> before = Set.copyOf(session.cluster().addresses().keySet());
     List<NodeId> started = new ArrayList<>();
-    MembershipChange change = leaving;
-    boolean taken = false;
+    MembershipChange change = removal;
+    boolean mayHaveApplied = false;
     try {
-      for (JoiningServer one : coming) {
-        String address = one.joinAddress(session);
-        if (!before.contains(one.node())) {
-          started.add(one.node());
+      for (JoiningServer newServer : newServers) {
+        String address = newServer.prepareJoin(session);
+        if (!before.contains(newServer.node())) {
+          started.add(newServer.node());
         }
-        change = change.and(joining.apply(one.node(), address));
+        change = change.and(addition.apply(newServer.node(), address));
       }
 
       CallOutcome outcome = session.administer(new ClusterAdminRequest.Change(change));
-      taken = !(outcome instanceof CallOutcome.Rejected);
+      mayHaveApplied = !(outcome instanceof CallOutcome.Rejected);
       return afterChange(session, before, outcome);
     } finally {
-      if (!taken) {
+      if (!mayHaveApplied) {
         for (NodeId server : started) {
-          session.cluster().leave(server);
+          session.cluster().removeServer(server);
         }
       }
     }
@@ -155,19 +157,19 @@ final class MemberVerbs {
     if (!(outcome instanceof CallOutcome.Administered(ClusterView view))) {
       return ReplyText.result(outcome);
     }
-    session.follow(view.membership());
+    session.adoptMembership(view.membership());
     Set<NodeId> gone = new TreeSet<>(before);
     gone.removeAll(session.cluster().addresses().keySet());
-    String ended =
+    String stoppedText =
         switch (session.cluster()) {
           case EmbeddedCluster cluster ->
               gone.stream().map(node -> "; " + node + " is stopped").collect(Collectors.joining());
           case ConnectedCluster cluster -> "";
         };
-    return VerbResult.ok(view.membership() + "; " + leader(view) + ended);
+    return VerbResult.ok(view.membership() + "; " + leader(view) + stoppedText);
   }
 
-  /** Describes the leader. One that was removed still answers, but does not count. */
+  /** Describes the leader. A removed leader still answers, but is ignored. */
   private static String leader(ClusterView view) {
     return view.leader()
         .filter(node -> view.membership().members().containsKey(node))
@@ -180,14 +182,14 @@ final class MemberVerbs {
     rows.add(List.of("node", "part", "address"));
     membership.members().entrySet().stream()
         .sorted(Map.Entry.comparingByKey(ClusterStatus.BY_NUMBER))
-        .forEach(one -> {
-          NodeId node = one.getKey();
-          rows.add(List.of(node.name(), part(membership, node), one.getValue().address()));
+        .forEach(member -> {
+          NodeId node = member.getKey();
+          rows.add(List.of(node.name(), memberRole(membership, node), member.getValue().address()));
         });
     return TextTable.lines(rows);
   }
 
-  private static String part(Membership membership, NodeId node) {
+  private static String memberRole(Membership membership, NodeId node) {
     if (membership.voters().contains(node)) {
       return membership.isJoint() && !membership.outgoing().contains(node) ? "joining" : "voter";
     }

@@ -16,7 +16,7 @@ import minos.kv.StoredSet;
 
 /** Commands on registers, counters, sets, lists, queues and locks. */
 final class ObjectVerbs {
-  private static final String OWNER = "shell";
+  private static final String DEFAULT_LOCK_OWNER = "shell";
 
   private ObjectVerbs() {}
 
@@ -101,12 +101,12 @@ final class ObjectVerbs {
     return List.of(
         change(
             "lock LOCK [OWNER]",
-            "acquire a lock if it is free (default owner: " + OWNER + ")",
-            a -> new StoredLock.Acquire(a.get(0), a.size() > 1 ? a.get(1) : OWNER)),
+            "acquire a lock if it is free (default owner: " + DEFAULT_LOCK_OWNER + ")",
+            a -> new StoredLock.Acquire(a.get(0), a.size() > 1 ? a.get(1) : DEFAULT_LOCK_OWNER)),
         change(
             "unlock LOCK [OWNER]",
             "release a lock if this owner holds it",
-            a -> new StoredLock.Release(a.get(0), a.size() > 1 ? a.get(1) : OWNER)),
+            a -> new StoredLock.Release(a.get(0), a.size() > 1 ? a.get(1) : DEFAULT_LOCK_OWNER)),
         query("holder LOCK", "show the owner of a lock", a -> new StoredLock.Read(a.get(0))));
   }
 

@@ -24,7 +24,7 @@ import minos.time.RealTime;
  * far.
  */
 public final class ShellSession implements AutoCloseable {
-  private static final Duration LIMIT = Duration.ofSeconds(10);
+  private static final Duration CALL_TIMEOUT = Duration.ofSeconds(10);
   private static final int NAMES_MAX = 1000;
 
   private final RealTime clock = new RealTime();
@@ -32,10 +32,12 @@ public final class ShellSession implements AutoCloseable {
   private final Consumer<String> out;
   private final boolean interactive;
   private SocketClient client;
-  private Map<NodeId, InetSocketAddress> asked;
+  private Map<NodeId, InetSocketAddress> connectedAddresses;
   private final Set<String> names = new TreeSet<>();
 
   /**
+   * Opens a session.
+   *
    * @param out receives whole lines, from any thread
    * @param interactive whether a user can interrupt commands that never end
    */
@@ -43,13 +45,17 @@ public final class ShellSession implements AutoCloseable {
     this.cluster = cluster;
     this.out = out;
     this.interactive = interactive;
-    this.asked = new LinkedHashMap<>(cluster.addresses());
-    this.client = client(asked);
+    this.connectedAddresses = new LinkedHashMap<>(cluster.addresses());
+    this.client = newClient(connectedAddresses);
   }
 
-  private SocketClient client(Map<NodeId, InetSocketAddress> addresses) {
+  private SocketClient newClient(Map<NodeId, InetSocketAddress> addresses) {
     return new SocketClient(
-        addresses, cluster.credentials(), LIMIT, System.identityHashCode(this), clock::nanos);
+        addresses,
+        cluster.credentials(),
+        CALL_TIMEOUT,
+        System.identityHashCode(this),
+        clock::nanos);
   }
 
   /** The time of a monotonic clock. */
@@ -66,7 +72,7 @@ public final class ShellSession implements AutoCloseable {
   }
 
   /** Prints a line while a command is running. */
-  void say(String line) {
+  void printLine(String line) {
     out.accept(line);
   }
 
@@ -103,13 +109,13 @@ public final class ShellSession implements AutoCloseable {
    *
    * @throws ClusterFailed if a removed server cannot be stopped
    */
-  void follow(Membership now) throws ClusterFailed {
-    cluster.follow(now);
-    Map<NodeId, InetSocketAddress> known = cluster.addresses();
-    if (!known.equals(asked)) {
+  void adoptMembership(Membership membership) throws ClusterFailed {
+    cluster.adoptMembership(membership);
+    Map<NodeId, InetSocketAddress> currentAddresses = cluster.addresses();
+    if (!currentAddresses.equals(connectedAddresses)) {
       client.close();
-      asked = new LinkedHashMap<>(known);
-      client = client(asked);
+      connectedAddresses = new LinkedHashMap<>(currentAddresses);
+      client = newClient(connectedAddresses);
     }
   }
 

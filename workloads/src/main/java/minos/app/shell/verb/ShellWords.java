@@ -14,6 +14,8 @@ public final class ShellWords {
   private ShellWords() {}
 
   /**
+   * Splits a line into words.
+   *
    * @throws IllegalArgumentException with a one-line message, if a quote is not closed
    */
   public static List<String> split(String line) {
@@ -42,9 +44,9 @@ public final class ShellWords {
     return (int) count;
   }
 
-  /** Returns the text in quotation marks, with codes for control characters. */
+  /** Returns the string in quotation marks, with control characters escaped. */
   public static String quoted(String text) {
-    return JsonFormatter.text(text);
+    return JsonFormatter.quote(text);
   }
 
   /** Returns the text as a user would type it, with quotation marks only if necessary. */

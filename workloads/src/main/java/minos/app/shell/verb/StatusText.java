@@ -16,13 +16,13 @@ final class StatusText {
 
   private StatusText() {}
 
-  static List<String> table(ClusterStatus survey) {
+  static List<String> table(ClusterStatus clusterStatus) {
     List<List<String>> rows = new ArrayList<>();
     rows.add(HEAD);
-    Set<NodeId> learners = survey.learners();
-    survey.known().forEach((node, status) -> rows.add(row(node, status, learners)));
-    survey
-        .silent()
+    Set<NodeId> learners = clusterStatus.learners();
+    clusterStatus.statuses().forEach((node, status) -> rows.add(row(node, status, learners)));
+    clusterStatus
+        .errors()
         .forEach((node, why) -> rows.add(List.of(node.name(), "-", "-", "-", "-", "-", "-", why)));
     return TextTable.lines(rows);
   }

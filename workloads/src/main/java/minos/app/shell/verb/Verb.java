@@ -17,7 +17,9 @@ public record Verb(String name, List<String> parameters, String help, Action act
   /** The code that executes a command. */
   public interface Action {
     /**
-     * @param arguments their number fits the parameters
+     * Executes the command.
+     *
+     * @param arguments the arguments, whose number is already checked
      * @throws ClusterFailed with a one-line message, if the command had no effect
      * @throws IOException if a server does not answer
      * @throws IllegalArgumentException with a one-line message, if an argument is invalid
@@ -26,7 +28,9 @@ public record Verb(String name, List<String> parameters, String help, Action act
   }
 
   /**
-   * @param usage name and parameters
+   * Creates a command.
+   *
+   * @param usage the name and the parameters, such as {@code put KEY VALUE}
    */
   static Verb of(String usage, String help, Action action) {
     List<String> words = List.of(usage.split(" "));
@@ -39,9 +43,9 @@ public record Verb(String name, List<String> parameters, String help, Action act
   }
 
   /** Whether the command accepts this number of arguments. */
-  public boolean takes(int arguments) {
+  public boolean acceptsArgumentCount(int arguments) {
     long needed = parameters.stream().filter(parameter -> !parameter.startsWith("[")).count();
-    return arguments >= needed && (isOpen() || arguments <= parameters.size());
+    return arguments >= needed && (isVariadic() || arguments <= parameters.size());
   }
 
   /**
@@ -50,14 +54,14 @@ public record Verb(String name, List<String> parameters, String help, Action act
    * @param position starts at 1
    */
   public Optional<String> parameter(int position) {
-    boolean there = position <= parameters.size() || isOpen();
-    return there
+    boolean exists = position <= parameters.size() || isVariadic();
+    return exists
         ? Optional.of(
             parameters.get(Math.min(position, parameters.size()) - 1).replaceAll("[\\[\\].]", ""))
         : Optional.empty();
   }
 
-  private boolean isOpen() {
+  private boolean isVariadic() {
     return !parameters.isEmpty() && parameters.getLast().matches(".*\\.\\.\\.]?");
   }
 }

@@ -20,23 +20,21 @@ public final class Verbs {
           Verb.of("help [COMMAND]", "show this list, or help for one command", Verbs::help),
           Verb.of("quit", "end the shell and stop the cluster that it started", Verbs::quit),
           Verb.of("exit", "same as quit", Verbs::quit));
-  private static final Map<String, Verb> BY_NAME = byName();
+  private static final Map<String, Verb> BY_NAME = buildIndex();
 
   private Verbs() {}
 
   /** All commands by name, in lowercase. */
-  public static Map<String, Verb> byNames() {
+  public static Map<String, Verb> allByName() {
     return BY_NAME;
   }
 
-  /**
-   * @param name upper or lower case
-   */
+  /** Finds a command by its name, ignoring case. */
   public static Optional<Verb> named(String name) {
     return Optional.ofNullable(BY_NAME.get(name.toLowerCase(Locale.ROOT)));
   }
 
-  private static Map<String, Verb> byName() {
+  private static Map<String, Verb> buildIndex() {
     Map<String, Verb> verbs = new TreeMap<>();
     for (List<Verb> group : List.of(OBJECTS, SERVERS, SHELL)) {
       group.forEach(verb -> verbs.put(verb.name(), verb));

@@ -19,12 +19,12 @@ import minos.raft.NodeId;
 final class WatchVerb {
   private final ShellSession session;
   private final long count;
-  private long next;
+  private long nextIndex;
   private long printed;
 
   private WatchVerb(ShellSession session, long from, long count) {
     this.session = session;
-    this.next = from;
+    this.nextIndex = from;
     this.count = count;
   }
 
@@ -41,21 +41,25 @@ final class WatchVerb {
     if (!session.isInteractive() && arguments.size() < 2) {
       throw new IllegalArgumentException("COUNT is required in a script: watch FROM COUNT");
     }
-    ClusterStatus survey = ClusterStatus.of(session.cluster());
-    if (survey.known().isEmpty()) {
+    ClusterStatus clusterStatus = ClusterStatus.of(session.cluster());
+    if (clusterStatus.statuses().isEmpty()) {
       throw new ClusterFailed("no server answers");
     }
-    long from = arguments.isEmpty() ? next(survey) : ShellWords.number(arguments.get(0));
+    long from =
+        arguments.isEmpty() ? nextIndex(clusterStatus) : ShellWords.number(arguments.get(0));
     long count = arguments.size() < 2 ? Long.MAX_VALUE : ShellWords.count(arguments.get(1));
     NodeId first =
-        survey.leader().map(ServerStatus::self).orElseGet(() -> survey.known().firstKey());
-    session.say(LogEntryText.head());
+        clusterStatus
+            .leader()
+            .map(ServerStatus::self)
+            .orElseGet(() -> clusterStatus.statuses().firstKey());
+    session.printLine(LogEntryText.header());
     return new WatchVerb(session, from, count).follow(first);
   }
 
-  private static long next(ClusterStatus survey) {
+  private static long nextIndex(ClusterStatus clusterStatus) {
     return 1
-        + survey.known().values().stream()
+        + clusterStatus.statuses().values().stream()
             .mapToLong(status -> status.log().commitIndex())
             .max()
             .orElse(0);
@@ -65,9 +69,9 @@ final class WatchVerb {
     NodeId server = first;
     while (printed < count) {
       try (Subscription entries =
-          Subscription.open(address(server), session.cluster().credentials(), next)) {
-        for (; printed < count; printed++, next++) {
-          session.say(LogEntryText.line(entries.take()));
+          Subscription.open(address(server), session.cluster().credentials(), nextIndex)) {
+        for (; printed < count; printed++, nextIndex++) {
+          session.printLine(LogEntryText.line(entries.take()));
         }
       } catch (Subscription.CompactedException e) {
         throw new ClusterFailed(String.valueOf(e.getMessage()), e);
@@ -75,22 +79,23 @@ final class WatchVerb {
         if (Thread.interrupted()) {
           break; // by Ctrl-C
         }
-        server = successor(server, String.valueOf(e.getMessage()));
+        server = failOver(server, String.valueOf(e.getMessage()));
       }
     }
-    return VerbResult.ok(printed + " entries; the next index is " + next);
+    return VerbResult.ok(printed + " entries; the next index is " + nextIndex);
   }
 
   /** The server to continue with. */
-  private NodeId successor(NodeId lost, String reason) throws ClusterFailed {
-    Map<NodeId, ServerStatus> known = ClusterStatus.of(session.cluster()).known();
+  private NodeId failOver(NodeId lost, String reason) throws ClusterFailed {
+    Map<NodeId, ServerStatus> known = ClusterStatus.of(session.cluster()).statuses();
     NodeId other =
         known.keySet().stream()
             .filter(node -> !node.equals(lost))
             .findFirst()
             .or(() -> known.keySet().stream().findFirst())
-            .orElseThrow(() -> new ClusterFailed("no server answers; the next index is " + next));
-    session.say("  " + lost + " is lost (" + reason + "); continuing with " + other);
+            .orElseThrow(
+                () -> new ClusterFailed("no server answers; the next index is " + nextIndex));
+    session.printLine("  " + lost + " is lost (" + reason + "); continuing with " + other);
     return other;
   }
 

@@ -1,4 +1,4 @@
-/** * The commands of the shell. Read {@link minos.app.shell.verb.Verbs} first. */
+/** The commands of the shell. Read {@link minos.app.shell.verb.Verbs} first. */
 @NullMarked
 package minos.app.shell.verb;
 

@@ -22,6 +22,8 @@ class CurlCommandTest {
 
   @Test
   void finds_key_and_value_in_single_quotes() {
-    assertEquals(List.of("a", "b"), new CurlCommand("PUT", 1, "/", List.of(), "{'a':'b'}").parts());
+    assertEquals(
+        List.of("a", "b"),
+        new CurlCommand("PUT", 1, "/", List.of(), "{'a':'b'}").candidateTokens());
   }
 }

@@ -33,11 +33,11 @@ class ExampleRequestTest {
   void becomes_a_request_for_any_server_and_key(String command, String described)
       throws BadArguments {
     ExampleRequest request =
-        ExampleRequest.of("--read", command, Path.of("")).forAnyOf(List.of(81, 82));
+        ExampleRequest.of("--read", command, Path.of("")).withPortPlaceholder(List.of(81, 82));
     DescriptionText text = new DescriptionText();
-    request.with("foo", "{key}").describe(text, "", "S");
+    request.withPlaceholder("foo", "{key}").describe(text, "", "S");
 
-    assertTrue(request.parts().contains("foo"), request.parts()::toString);
+    assertTrue(request.candidateTokens().contains("foo"), request.candidateTokens()::toString);
     assertEquals(described, text.toString().strip().replace('\n', ' '));
   }
 

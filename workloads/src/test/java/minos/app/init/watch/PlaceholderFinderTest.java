@@ -23,7 +23,7 @@ class PlaceholderFinderTest {
         List.of("kv {number|-1} {client} '{members|;}'"),
         finder.generalize(
             List.of("kv 0 8001" + list, "kv 1 8002" + list, "kv 2 8003" + list), true));
-    assertEquals(Optional.of("{number},127.0.0.1:{peer}"), finder.member());
+    assertEquals(Optional.of("{number},127.0.0.1:{peer}"), finder.memberTemplate());
   }
 
   @Test
@@ -36,7 +36,7 @@ class PlaceholderFinderTest {
                 "kv b --peers=a=h:9001,c=h:9003",
                 "kv c --peers=a=h:9001,b=h:9002"),
             true));
-    assertEquals(Optional.of("{id}=h:{peer}"), finder.member());
+    assertEquals(Optional.of("{id}=h:{peer}"), finder.memberTemplate());
   }
 
   @Test

@@ -29,7 +29,8 @@ class ServerCommandTest {
   })
   void stays_as_it_was_typed_if_that_has_all_its_arguments(String typed, String seen, String kept) {
     assertEquals(
-        kept, String.join(" ", ServerCommand.preferringTyped(typed, List.of(seen.split(" ", -1)))));
+        kept,
+        String.join(" ", ServerCommand.preferUserCommand(typed, List.of(seen.split(" ", -1)))));
   }
 
   @Test

@@ -29,7 +29,7 @@ class ServerPathsTest {
             new WatchedServer(List.of(), List.of(), folder, List.of()), folder, Instant.EPOCH);
 
     assertEquals("kv --filename {data}/1.db", paths.withData("kv --filename 1.db", List.of()));
-    assertTrue(paths.writesToItsFolder());
+    assertTrue(paths.detectWorkingFolderData());
   }
 
   @Test

@@ -15,17 +15,17 @@ import org.jspecify.annotations.Nullable;
 /**
  * Checks append-only logs, as in Kafka. {@code send} appends a message to a log and returns its
  * offset. {@code poll} returns the next messages of the logs that the client has chosen with {@code
- * assign} or {@code subscribe}, and {@code poll-all} all logs from their beginning; a {@code txn}
- * sends and polls. {@code send-commit} sends several messages, all or none, and {@code send-abort}
- * none that may be polled. Offsets may have gaps, and reads may lag behind, but no client may miss
- * a message or receive one again.
+ * assign} or {@code subscribe}, and {@code poll-all} returns all logs from their beginning; a
+ * {@code txn} sends and polls. {@code send-commit} sends several messages atomically, and {@code
+ * send-abort} sends messages that no poll may return. Offsets may have gaps, and reads may lag
+ * behind, but no client may miss a message or receive it twice.
  */
 public final class KafkaCheck {
   /** The field of an assign after which the client reads its logs from their beginning. */
-  public static final String REWINDS = "seek-to-beginning?";
+  public static final String REWIND_FIELD = "seek-to-beginning?";
 
-  /** The field of an operation during which the client's logs were assigned anew. */
-  public static final String REBALANCES = "rebalance-log";
+  /** The field of an operation during which the client's logs were reassigned. */
+  public static final String REBALANCE_FIELD = "rebalance-log";
 
   private static final String ASSIGN = "assign";
   private static final String SUBSCRIBE = "subscribe";
@@ -44,7 +44,7 @@ public final class KafkaCheck {
           "crash",
           "debug-topic-partitions");
 
-  private final ObjectHistory part;
+  private final ObjectHistory history;
   private final KafkaSteps steps;
   private final CheckFindings findings;
   private final Map<String, KafkaLog> logs = new TreeMap<>();
@@ -54,75 +54,79 @@ public final class KafkaCheck {
 
   private final Map<Integer, Map<String, KafkaSteps.Message>> lastPolled = new HashMap<>();
 
-  /** Leads from each transaction that sent a message to those that polled it. */
+  /** Has an edge from each transaction that sent a message to the transactions that polled it. */
   private final DependencyGraph.Builder deliveries;
 
-  /** Whether the broker moves logs between clients, which then go on from the committed offset. */
-  private final boolean hasGroups;
+  /** Whether the broker moves logs between clients, which then resume from the committed offset. */
+  private final boolean hasConsumerGroups;
 
-  private KafkaCheck(ObjectHistory part) {
-    this.part = part;
-    this.findings = new CheckFindings(part);
-    steps = new KafkaSteps(part);
-    hasGroups = part.has(SUBSCRIBE);
-    deliveries = new DependencyGraph.Builder(part.has(KafkaSteps.TXN) ? part.columns().size() : 0);
+  private KafkaCheck(ObjectHistory history) {
+    this.history = history;
+    this.findings = new CheckFindings(history);
+    steps = new KafkaSteps(history);
+    hasConsumerGroups = history.has(SUBSCRIBE);
+    deliveries =
+        new DependencyGraph.Builder(history.has(KafkaSteps.TXN) ? history.columns().size() : 0);
   }
 
-  public static CheckFindings of(ObjectHistory part) {
-    KafkaCheck check = new KafkaCheck(part);
-    part.each(
+  public static CheckFindings of(ObjectHistory history) {
+    KafkaCheck check = new KafkaCheck(history);
+    history.validateEach(
         "kafka",
         OPERATIONS,
         operation -> check.steps.of(operation).forEach(message -> check.log(message).add(message)));
-    part.operations().filter(part::isUnknown).forEach(check::placeIfCommitted);
-    part.operations().forEach(check::placeAbortedPolls);
-    part.operations().filter(part::isOk).forEach(check::follow);
-    check.findings.wrongIfCyclic(
+    history.operations().filter(history::isUnknown).forEach(check::recordIfCommitted);
+    history.operations().forEach(check::recordAbortedPolls);
+    history.operations().filter(history::isOk).forEach(check::checkClientPosition);
+    check.findings.checkAcyclic(
         "Each of these polled a message of the one before it, and the first one of the last (G1c):"
             + " %s.",
-        check.deliveries, part::describe);
-    part.operations().filter(part::isOk).forEach(check::checkNotEarly);
-    new KafkaLossCheck(part, check.steps, check.findings).check(check.logs.values());
+        check.deliveries, history::describe);
+    history.operations().filter(history::isOk).forEach(check::checkSentBeforePolled);
+    new KafkaLossCheck(history, check.steps, check.findings).check(check.logs.values());
     return check.findings;
   }
 
   private KafkaLog log(KafkaSteps.Message message) {
-    return logs.computeIfAbsent(message.log(), name -> new KafkaLog(part, findings));
+    return logs.computeIfAbsent(message.log(), name -> new KafkaLog(history, findings));
   }
 
   /** A transaction of unknown outcome has committed if one of its messages was polled. */
-  private void placeIfCommitted(int operation) {
+  private void recordIfCommitted(int operation) {
     if (steps.of(operation).stream().anyMatch(message -> log(message).isPolled(message))) {
       steps.beforeError(operation).stream()
           .filter(KafkaSteps.Message::isSent)
-          .forEach(message -> log(message).place(message));
+          .forEach(message -> log(message).recordOffset(message));
     }
   }
 
   /** A poll must return committed messages even if its own transaction does not commit. */
-  private void placeAbortedPolls(int operation) {
+  private void recordAbortedPolls(int operation) {
     steps.beforeError(operation).stream()
         .filter(message -> !message.isSent())
-        .forEach(message -> log(message).place(message));
+        .forEach(message -> log(message).recordOffset(message));
   }
 
-  /** Follows the position of an operation's client in each log. */
-  private void follow(int operation) {
-    int process = part.columns().process(operation);
-    String f = part.f(operation);
+  /**
+   * Checks the messages of an operation against its client's position in each log, and advances the
+   * positions.
+   */
+  private void checkClientPosition(int operation) {
+    int process = history.columns().process(operation);
+    String f = history.f(operation);
     Map<String, KafkaSteps.Message> sent =
         lastSent.computeIfAbsent(process, none -> new HashMap<>());
     Map<String, KafkaSteps.Message> polled =
-        f.equals(KafkaSteps.POLL_ALL) || hasGroups
+        f.equals(KafkaSteps.POLL_ALL) || hasConsumerGroups
             ? new HashMap<>()
             : lastPolled.computeIfAbsent(process, none -> new HashMap<>());
     if (steps.rewinds(operation)) {
       polled.clear();
-    } else if (f.equals(ASSIGN) && part.argument(operation) instanceof List<?> assigned) {
+    } else if (f.equals(ASSIGN) && history.argument(operation) instanceof List<?> assigned) {
       polled.keySet().retainAll(assigned.stream().map(String::valueOf).collect(Collectors.toSet()));
     }
     boolean isRebalanced =
-        part.field(operation, REBALANCES) instanceof List<?> changes && !changes.isEmpty();
+        history.field(operation, REBALANCE_FIELD) instanceof List<?> changes && !changes.isEmpty();
     for (KafkaSteps.Message message : steps.of(operation)) {
       if (!message.isSent()) {
         checkSender(message);
@@ -139,13 +143,16 @@ public final class KafkaCheck {
   }
 
   private void checkSend(KafkaSteps.@Nullable Message before, KafkaSteps.Message message) {
-    if (before != null && before.at() >= message.at()) {
-      findings.wrong(
+    if (before != null && before.knownOffset() >= message.knownOffset()) {
+      findings.addViolation(
           Reason.of(
                   "%s received offset %d in log %s, but an earlier message of the same client has"
                       + " offset %d.")
               .formatted(
-                  part.describe(message.operation()), message.at(), message.log(), before.at()),
+                  history.describe(message.operation()),
+                  message.knownOffset(),
+                  message.log(),
+                  before.knownOffset()),
           message.operation(),
           before.operation());
     }
@@ -153,47 +160,52 @@ public final class KafkaCheck {
 
   private void checkSender(KafkaSteps.Message message) {
     int poll = message.operation();
-    Optional<Integer> send = log(message).sender(message.text());
+    Optional<Integer> send = log(message).sender(message.payload());
     if (send.isEmpty()) {
-      findings.wrong(Reason.of(returned(message), ", which nobody sent."), poll);
-    } else if (part.isFailed(send.get())) {
-      findings.wrong(
+      findings.addViolation(Reason.of(describePoll(message), ", which nobody sent."), poll);
+    } else if (history.isFailed(send.get())) {
+      findings.addViolation(
           Reason.of("%s, although %s had failed.")
-              .formatted(returned(message), part.describe(send.get())),
+              .formatted(describePoll(message), history.describe(send.get())),
           poll,
           send.get());
-    } else if (part.f(send.get()).equals(KafkaSteps.ABORT)) {
-      findings.wrong(
+    } else if (history.f(send.get()).equals(KafkaSteps.ABORT)) {
+      findings.addViolation(
           Reason.of("%s, which %s never committed.")
-              .formatted(returned(message), part.describe(send.get())),
+              .formatted(describePoll(message), history.describe(send.get())),
           poll,
           send.get());
     } else if (send.get() == poll) {
-      findings.wrong(
-          Reason.of(returned(message), ", which it had sent itself and not yet committed."), poll);
-    } else if (part.f(poll).equals(KafkaSteps.TXN)) {
-      deliveries.edge(send.get(), poll, DependencyGraph.WR, 0);
+      findings.addViolation(
+          Reason.of(describePoll(message), ", which it had sent itself and not yet committed."),
+          poll);
+    } else if (history.f(poll).equals(KafkaSteps.TXN)) {
+      deliveries.addEdge(send.get(), poll, DependencyGraph.WR, 0);
     }
   }
 
-  private Reason returned(KafkaSteps.Message message) {
+  private Reason describePoll(KafkaSteps.Message message) {
     return Reason.of("%s returned %s from log %s")
-        .formatted(part.describe(message.operation()), message.text(), message.log());
+        .formatted(history.describe(message.operation()), message.payload(), message.log());
   }
 
   /** Checks that a client receives the messages of a log in order and misses none. */
   private void checkOrder(KafkaSteps.Message before, KafkaSteps.Message message) {
-    if (before.at() >= message.at()) {
-      findings.wrong(
-          Reason.of(returnedAfter(before, message), "."), message.operation(), before.operation());
+    if (before.knownOffset() >= message.knownOffset()) {
+      findings.addViolation(
+          Reason.of(describePollOrder(before, message), "."),
+          message.operation(),
+          before.operation());
       return;
     }
-    KafkaSteps.Message next = log(message).after(before.at());
-    if (next.at() < message.at()) {
-      findings.wrong(
+    KafkaSteps.Message next = log(message).after(before.knownOffset());
+    if (next.knownOffset() < message.knownOffset()) {
+      findings.addViolation(
           Reason.of("%s, and skipped the message at offset %d, which is known from %s.")
               .formatted(
-                  returnedAfter(before, message), next.at(), part.describe(next.operation())),
+                  describePollOrder(before, message),
+                  next.knownOffset(),
+                  history.describe(next.operation())),
           message.operation(),
           next.operation());
     }
@@ -202,37 +214,41 @@ public final class KafkaCheck {
   /** Checks that a read from the beginning of a log misses none of its first messages. */
   private void checkIsFirst(KafkaSteps.Message message) {
     KafkaSteps.Message first = log(message).first();
-    if (first.at() < message.at()) {
-      findings.wrong(
+    if (first.knownOffset() < message.knownOffset()) {
+      findings.addViolation(
           Reason.of(
                   "%s began log %s at offset %d, and skipped the message at offset %d, which is"
                       + " known from %s.")
               .formatted(
-                  part.describe(message.operation()),
+                  history.describe(message.operation()),
                   message.log(),
-                  message.at(),
-                  first.at(),
-                  part.describe(first.operation())),
+                  message.knownOffset(),
+                  first.knownOffset(),
+                  history.describe(first.operation())),
           message.operation(),
           first.operation());
     }
   }
 
-  private Reason returnedAfter(KafkaSteps.Message before, KafkaSteps.Message message) {
+  private Reason describePollOrder(KafkaSteps.Message before, KafkaSteps.Message message) {
     return Reason.of("%s returned offset %d of log %s after offset %d")
-        .formatted(part.describe(message.operation()), message.at(), message.log(), before.at());
+        .formatted(
+            history.describe(message.operation()),
+            message.knownOffset(),
+            message.log(),
+            before.knownOffset());
   }
 
-  /** Checks that an operation polled no message whose send began only after it. */
-  private void checkNotEarly(int poll) {
+  /** Checks that a poll returned no message whose send began after the poll had completed. */
+  private void checkSentBeforePolled(int poll) {
     for (KafkaSteps.Message message : steps.of(poll)) {
       log(message)
-          .sender(message.text())
-          .filter(send -> !message.isSent() && part.invoked(send) > part.completed(poll))
+          .sender(message.payload())
+          .filter(send -> !message.isSent() && history.invoked(send) > history.completed(poll))
           .ifPresent(send ->
-              findings.wrong(
+              findings.addViolation(
                   Reason.of("%s before %s began.")
-                      .formatted(returned(message), part.describe(send)),
+                      .formatted(describePoll(message), history.describe(send)),
                   poll,
                   send));
     }

@@ -13,65 +13,70 @@ import minos.check.proof.Reason;
 
 /** What is known of one log: who sent each message, which offset it has, and whether it arrived. */
 final class KafkaLog {
-  private final ObjectHistory part;
+  private final ObjectHistory history;
   private final CheckFindings findings;
 
   /** The operation that sent each message. */
   private final Map<String, Integer> sends = new HashMap<>();
 
   private final TreeMap<Long, KafkaSteps.Message> byOffset = new TreeMap<>();
-  private final Map<String, KafkaSteps.Message> firstOf = new HashMap<>();
+  private final Map<String, KafkaSteps.Message> firstByPayload = new HashMap<>();
   private final Set<String> polled = new HashSet<>();
-  private long lastPolled = Long.MIN_VALUE;
+  private long maxPolledOffset = Long.MIN_VALUE;
 
-  KafkaLog(ObjectHistory part, CheckFindings findings) {
-    this.part = part;
+  KafkaLog(ObjectHistory history, CheckFindings findings) {
+    this.history = history;
     this.findings = findings;
   }
 
   void add(KafkaSteps.Message message) {
     if (message.isSent()) {
-      // A failed send may be repeated, and then it was the other one that appended the message.
+      // A failed send may be retried; then the retry appended the message.
       sends.merge(
-          message.text(), message.operation(), (one, other) -> part.isFailed(one) ? other : one);
+          message.payload(),
+          message.operation(),
+          (one, other) -> history.isFailed(one) ? other : one);
     } else {
-      polled.add(message.text());
-      lastPolled = Math.max(lastPolled, message.at());
+      polled.add(message.payload());
+      maxPolledOffset = Math.max(maxPolledOffset, message.knownOffset());
     }
     if (message.offset().isPresent()) {
-      place(message);
+      recordOffset(message);
     }
   }
 
-  /** Checks that no two messages have the same offset, and that no message has two offsets. */
-  void place(KafkaSteps.Message message) {
-    KafkaSteps.Message sameOffset = byOffset.putIfAbsent(message.at(), message);
-    if (sameOffset != null && !sameOffset.text().equals(message.text())) {
-      findings.wrong(
+  /**
+   * Records the offset of a message. Checks that no two messages have the same offset, and that no
+   * message has two offsets.
+   */
+  void recordOffset(KafkaSteps.Message message) {
+    KafkaSteps.Message sameOffset = byOffset.putIfAbsent(message.knownOffset(), message);
+    if (sameOffset != null && !sameOffset.payload().equals(message.payload())) {
+      findings.addViolation(
           Reason.of("Offset %d of log %s has two messages: %s in %s, and %s in %s.")
               .formatted(
-                  message.at(),
+                  message.knownOffset(),
                   message.log(),
-                  sameOffset.text(),
-                  part.describe(sameOffset.operation()),
-                  message.text(),
-                  part.describe(message.operation())),
+                  sameOffset.payload(),
+                  history.describe(sameOffset.operation()),
+                  message.payload(),
+                  history.describe(message.operation())),
           message.operation(),
           sameOffset.operation());
     }
-    KafkaSteps.Message same = firstOf.putIfAbsent(message.text(), message);
-    if (same != null && same.at() != message.at()) {
-      findings.wrong(
+    KafkaSteps.Message samePayload = firstByPayload.putIfAbsent(message.payload(), message);
+    if (samePayload != null && samePayload.knownOffset() != message.knownOffset()) {
+      findings.addViolation(
           Reason.of("Message %s is twice in log %s: at offset %d in %s, and at offset %d in %s.")
               .formatted(
-                  message.text(),
+                  message.payload(),
                   message.log(),
-                  same.at(),
-                  part.describe(same.operation()),
-                  message.at(),
-                  part.describe(message.operation())),
+                  samePayload.knownOffset(),
+                  history.describe(samePayload.operation()),
+                  message.knownOffset(),
+                  history.describe(message.operation())),
           message.operation(),
-          same.operation());
+          samePayload.operation());
     }
   }
 
@@ -79,7 +84,7 @@ final class KafkaLog {
     return Optional.ofNullable(sends.get(message));
   }
 
-  /** The known message that follows an offset, which must not be the last one. */
+  /** The next known message after an offset; there must be one. */
   KafkaSteps.Message after(long offset) {
     return byOffset.higherEntry(offset).getValue();
   }
@@ -92,17 +97,17 @@ final class KafkaLog {
   /** The messages that have committed, by offset. */
   List<KafkaSteps.Message> messages() {
     return byOffset.values().stream()
-        .filter(message -> message.isSent() || part.isOk(message.operation()))
+        .filter(message -> message.isSent() || history.isOk(message.operation()))
         .toList();
   }
 
   /** Whether a successful poll returned this message. */
   boolean isPolled(KafkaSteps.Message message) {
-    return polled.contains(message.text());
+    return polled.contains(message.payload());
   }
 
   /** Whether some poll returned a message after this one. */
-  boolean isPassed(KafkaSteps.Message message) {
-    return message.at() < lastPolled;
+  boolean isBeforeLastPolled(KafkaSteps.Message message) {
+    return message.knownOffset() < maxPolledOffset;
   }
 }

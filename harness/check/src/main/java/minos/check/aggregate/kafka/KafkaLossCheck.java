@@ -12,66 +12,69 @@ import minos.check.aggregate.kafka.KafkaSteps.Message;
 import minos.check.proof.Reason;
 
 /** Checks that the logs still have, in the end, every message that was acknowledged or polled. */
-record KafkaLossCheck(ObjectHistory part, KafkaSteps steps, CheckFindings findings) {
+record KafkaLossCheck(ObjectHistory history, KafkaSteps steps, CheckFindings findings) {
 
   void check(Collection<KafkaLog> logs) {
     if (logs.stream().allMatch(log -> log.messages().isEmpty())) {
-      findings.unsure("Not checked: no message was acknowledged or read.");
+      findings.addDoubt("Not checked: no message was acknowledged or read.");
       return;
     }
-    boolean isOfJepsen = part.operations().anyMatch(steps::isOfJepsen);
-    OptionalInt last = finalRead();
-    int open = 0;
+    boolean isJepsenFormat = history.operations().anyMatch(steps::isJepsenFormat);
+    OptionalInt finalRead = finalRead();
+    int unpolledCount = 0;
     for (KafkaLog log : logs) {
       List<Message> unseen = log.messages().stream().filter(one -> !log.isPolled(one)).toList();
-      open += unseen.size();
-      if (last.isPresent()) {
-        checkReceived(unseen, last.getAsInt());
+      unpolledCount += unseen.size();
+      if (finalRead.isPresent()) {
+        checkReceived(unseen, finalRead.getAsInt());
         // The final polls wait only for the messages of successful operations.
-        checkPassed(
+        reportSkipped(
             unseen.stream()
-                .filter(one -> !part.isOk(one.operation()) && log.isPassed(one))
+                .filter(one -> !history.isOk(one.operation()) && log.isBeforeLastPolled(one))
                 .toList());
-      } else if (isOfJepsen) {
-        checkPassed(unseen.stream().filter(log::isPassed).toList());
+      } else if (isJepsenFormat) {
+        reportSkipped(unseen.stream().filter(log::isBeforeLastPolled).toList());
       }
     }
-    if (last.isPresent() && isPollAll(last.getAsInt())) {
-      checkKept(logs, last.getAsInt());
-      checkWhole(last.getAsInt());
-    } else if (last.isEmpty() && !isOfJepsen) {
-      findings.unsure("Not checked for lost messages: no final read of all logs completed.");
-    } else if (last.isEmpty() && open > 0) {
-      findings.note(
+    if (finalRead.isPresent() && isPollAll(finalRead.getAsInt())) {
+      checkRetained(logs, finalRead.getAsInt());
+      checkAtomicity(finalRead.getAsInt());
+    } else if (finalRead.isEmpty() && !isJepsenFormat) {
+      findings.addDoubt("Not checked for lost messages: no final read of all logs completed.");
+    } else if (finalRead.isEmpty() && unpolledCount > 0) {
+      findings.addNote(
           "No final read returned messages, so it is open whether the last %,d would have arrived."
-              .formatted(open));
+              .formatted(unpolledCount));
     }
   }
 
   /**
-   * The operation with which the last read of all logs began. In Jepsen that is an assign, if the
-   * polls after it got any messages; those of Maelstrom 0.2.3 never do.
+   * The operation that began the last read of all logs. In Jepsen it is an assign, provided that
+   * later polls returned messages; in Maelstrom 0.2.3 they never do.
    */
   private OptionalInt finalRead() {
     int lastPoll =
-        part.operations()
+        history
+            .operations()
             .filter(one ->
-                part.isOk(one) && steps.of(one).stream().anyMatch(message -> !message.isSent()))
+                history.isOk(one) && steps.of(one).stream().anyMatch(message -> !message.isSent()))
             .max()
             .orElse(0);
-    return part.operations()
-        .filter(one -> part.isOk(one) && (isPollAll(one) || (steps.rewinds(one) && one < lastPoll)))
+    return history
+        .operations()
+        .filter(
+            one -> history.isOk(one) && (isPollAll(one) || (steps.rewinds(one) && one < lastPoll)))
         .max();
   }
 
   private boolean isPollAll(int operation) {
-    return part.f(operation).equals(KafkaSteps.POLL_ALL);
+    return history.f(operation).equals(KafkaSteps.POLL_ALL);
   }
 
   private void checkReceived(List<Message> unseen, int finalRead) {
     List<Message> lost = unseen.stream().filter(one -> isKnownBefore(one, finalRead)).toList();
     if (!lost.isEmpty()) {
-      reportLoss("Nobody ever received " + list(lost), lost.getFirst(), finalRead);
+      reportLoss("Nobody ever received " + describeMessages(lost), lost.getFirst(), finalRead);
     }
   }
 
@@ -79,7 +82,7 @@ record KafkaLossCheck(ObjectHistory part, KafkaSteps steps, CheckFindings findin
    * Checks that the final polls return the messages that were polled before. Only {@code poll-all}
    * reads to the end of the logs; the final polls of Jepsen may stop anywhere.
    */
-  private void checkKept(Collection<KafkaLog> logs, int finalRead) {
+  private void checkRetained(Collection<KafkaLog> logs, int finalRead) {
     Set<List<String>> kept = finallyPolled(finalRead);
     for (KafkaLog log : logs) {
       List<Message> lost =
@@ -89,7 +92,7 @@ record KafkaLossCheck(ObjectHistory part, KafkaSteps steps, CheckFindings findin
               .toList();
       if (!lost.isEmpty()) {
         reportLoss(
-            "The final polls lack %s, which clients had received".formatted(list(lost)),
+            "The final polls lack %s, which clients had received".formatted(describeMessages(lost)),
             lost.getFirst(),
             finalRead);
       }
@@ -97,33 +100,35 @@ record KafkaLossCheck(ObjectHistory part, KafkaSteps steps, CheckFindings findin
   }
 
   /**
-   * Checks that a transaction of unknown outcome has all of its messages in the end, if one was
-   * polled. One that commits during the final polls may be seen in part.
+   * Checks that the final polls return all messages of a transaction of unknown outcome if any of
+   * them was polled. A transaction that commits during the final polls may be partly visible.
    */
-  private void checkWhole(int finalRead) {
+  private void checkAtomicity(int finalRead) {
     Set<List<String>> kept = finallyPolled(finalRead);
     Set<List<String>> seen = new HashSet<>();
-    part.operations()
-        .filter(one -> part.f(one).equals(KafkaSteps.POLL) || isPollAll(one))
+    history
+        .operations()
+        .filter(one -> history.f(one).equals(KafkaSteps.POLL) || isPollAll(one))
         .mapToObj(steps::of)
         .flatMap(List::stream)
         .filter(one -> isKnownBefore(one, finalRead))
         .forEach(one -> seen.add(one.id()));
     for (int commit :
-        part.operations()
-            .filter(one -> part.isUnknown(one) && part.f(one).equals(KafkaSteps.COMMIT))
+        history
+            .operations()
+            .filter(one -> history.isUnknown(one) && history.f(one).equals(KafkaSteps.COMMIT))
             .toArray()) {
       List<Message> sent = steps.of(commit);
       Optional<Message> polled = sent.stream().filter(one -> seen.contains(one.id())).findFirst();
       Optional<Message> lost = sent.stream().filter(one -> !kept.contains(one.id())).findFirst();
       if (polled.isPresent() && lost.isPresent() && !seen.contains(lost.get().id())) {
-        findings.wrong(
+        findings.addViolation(
             Reason.of("%s is torn: clients received %s of log %s, but never %s of log %s.")
                 .formatted(
-                    part.describe(commit),
-                    polled.get().text(),
+                    history.describe(commit),
+                    polled.get().payload(),
                     polled.get().log(),
-                    lost.get().text(),
+                    lost.get().payload(),
                     lost.get().log()),
             finalRead,
             commit);
@@ -132,19 +137,20 @@ record KafkaLossCheck(ObjectHistory part, KafkaSteps steps, CheckFindings findin
   }
 
   /**
-   * The log and the text of each message that a {@code poll-all} returned after the load. Any of
-   * them counts, since a single server may lag behind.
+   * The log and the payload of each message that a {@code poll-all} returned after the load. Every
+   * such poll counts, since a single server may lag behind.
    */
   private Set<List<String>> finallyPolled(int finalRead) {
     int endOfLoad =
-        part.operations()
+        history
+            .operations()
             .filter(one -> one < finalRead && !isPollAll(one))
-            .map(part::invoked)
+            .map(history::invoked)
             .max()
             .orElse(-1);
     Set<List<String>> polled = new HashSet<>();
-    for (int poll : part.okByEnd(KafkaSteps.POLL_ALL)) {
-      if (part.completed(poll) > endOfLoad) {
+    for (int poll : history.okByCompletion(KafkaSteps.POLL_ALL)) {
+      if (history.completed(poll) > endOfLoad) {
         steps.of(poll).forEach(message -> polled.add(message.id()));
       }
     }
@@ -152,37 +158,38 @@ record KafkaLossCheck(ObjectHistory part, KafkaSteps steps, CheckFindings findin
   }
 
   private boolean isKnownBefore(Message message, int finalRead) {
-    return part.isOk(message.operation())
-        && part.completed(message.operation()) < part.invoked(finalRead);
+    return history.isOk(message.operation())
+        && history.completed(message.operation()) < history.invoked(finalRead);
   }
 
   private void reportLoss(String loss, Message example, int finalRead) {
-    findings.wrong(
+    findings.addViolation(
         Reason.of("%s. For example, %s %s before %s.")
             .formatted(
                 loss,
-                part.describe(example.operation()),
-                example.isSent() ? "was acknowledged" : "returned " + example.text(),
-                part.describe(finalRead)),
+                history.describe(example.operation()),
+                example.isSent() ? "was acknowledged" : "returned " + example.payload(),
+                history.describe(finalRead)),
         finalRead,
         example.operation());
   }
 
-  private void checkPassed(List<Message> lost) {
+  private void reportSkipped(List<Message> lost) {
     if (!lost.isEmpty()) {
       int send = lost.getFirst().operation();
-      findings.wrong(
+      findings.addViolation(
           Reason.of(
                   "Nobody ever received %s, although later ones arrived. The first was acknowledged"
                       + " to %s.")
-              .formatted(list(lost), part.describe(send)),
+              .formatted(describeMessages(lost), history.describe(send)),
           send);
     }
   }
 
-  private static String list(List<Message> lost) {
+  private static String describeMessages(List<Message> lost) {
     return "%s of log %s"
         .formatted(
-            ObjectHistory.some(lost.stream().map(Message::text).toList()), lost.getFirst().log());
+            ObjectHistory.summarize(lost.stream().map(Message::payload).toList()),
+            lost.getFirst().log());
   }
 }

@@ -5,19 +5,22 @@ import minos.check.proof.Reason;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What an operation has shown of one key at one revision.
+ * The state of one key at one revision, as an operation observed it.
  *
- * @param source the operation
- * @param key empty if the store does not tell it
+ * @param source the observing operation
+ * @param key empty if the store does not report the key
  * @param value null for a deletion
  */
 record Change(int source, long revision, String key, @Nullable Object value) {
-  /** Such as {@code process 3's watch (ops 12-17) got the value 5 of a at revision 8}. */
-  Reason describe(ObjectHistory part) {
+  /**
+   * Describes the change, such as {@code process 3's watch (ops 12-17) got the value 5 of a at
+   * revision 8}.
+   */
+  Reason describe(ObjectHistory history) {
     return Reason.of("%s %s %s%s at revision %d")
         .formatted(
-            part.describe(source),
-            ChangeLog.isWrite(part.f(source)) ? "has" : "got",
+            history.describe(source),
+            ChangeLog.isWrite(history.f(source)) ? "has" : "got",
             value == null ? "the deletion" : "the value " + value,
             key.isEmpty() ? "" : " of " + key,
             revision);

@@ -14,23 +14,26 @@ import minos.check.proof.Reason;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The changes of a store by revision, as far as any operation has shown them. All operations must
- * show the same log. Revisions may have gaps, since others use the store, too.
+ * The changes of a store by revision, as far as operations have observed them. All operations must
+ * observe the same log. Revisions may have gaps, since other clients use the store, too.
  */
 final class ChangeLog {
-  private final ObjectHistory part;
+  private final ObjectHistory history;
   private final Violations violations;
   private final Map<Object, Integer> writers = new HashMap<>();
-  private final Map<String, Integer> firstDoubtfulDelete = new HashMap<>();
+  private final Map<String, Integer> firstPossibleDelete = new HashMap<>();
   private final Map<Object, Change> byValue = new HashMap<>();
   private final NavigableMap<Long, Map<String, Change>> byRevision = new TreeMap<>();
   private final Map<String, NavigableMap<Long, Change>> byKey = new HashMap<>();
 
-  /** The acknowledged transaction that has made each revision; it has shown all of its changes. */
+  /**
+   * The acknowledged transaction that created each revision; all changes of such a revision are
+   * known.
+   */
   private final Map<Long, Integer> owners = new HashMap<>();
 
-  ChangeLog(ObjectHistory part, Violations violations) {
-    this.part = part;
+  ChangeLog(ObjectHistory history, Violations violations) {
+    this.history = history;
     this.violations = violations;
   }
 
@@ -38,21 +41,21 @@ final class ChangeLog {
     return f.equals("write") || f.equals("txn");
   }
 
-  void mayWrite(int operation, Object value) {
+  void addPossibleWrite(int operation, Object value) {
     if (writers.put(value, operation) != null) {
-      throw part.wrong(operation, "a value is written again; write each only once");
+      throw history.badInput(operation, "a value is written again; write each only once");
     }
   }
 
   /** Notes a deletion of unknown outcome; to be called in the order of the invocations. */
-  void mayDelete(int operation, String key) {
-    firstDoubtfulDelete.putIfAbsent(key, operation);
+  void addPossibleDelete(int operation, String key) {
+    firstPossibleDelete.putIfAbsent(key, operation);
   }
 
   /** Whether a deletion of unknown outcome has begun before an operation ended. */
   boolean mayBeDeleted(String key, int operation) {
-    Integer delete = firstDoubtfulDelete.get(key);
-    return delete != null && part.invoked(delete) < part.completed(operation);
+    Integer delete = firstPossibleDelete.get(key);
+    return delete != null && history.invoked(delete) < history.completed(operation);
   }
 
   Set<String> keys() {
@@ -64,9 +67,9 @@ final class ChangeLog {
     changes.forEach((key, value) -> add(new Change(transaction, revision, key, value)));
     Integer other = changes.isEmpty() ? null : owners.putIfAbsent(revision, transaction);
     if (other != null) {
-      conflict(
+      reportConflict(
           Reason.of("%s and %s have both made revision %d.")
-              .formatted(part.describe(other), part.describe(transaction), revision),
+              .formatted(history.describe(other), history.describe(transaction), revision),
           transaction,
           other);
     }
@@ -74,51 +77,55 @@ final class ChangeLog {
 
   void add(Change change) {
     Object value = change.value();
-    if (value != null && !hasWriter(change, value)) {
+    if (value != null && !checkWriter(change, value)) {
       return;
     }
     if (value == null
-        && !isWrite(part.f(change.source()))
+        && !isWrite(history.f(change.source()))
         && !owners.containsKey(change.revision())
         && !mayBeDeleted(change.key(), change.source())) {
-      conflict(Reason.of(change.describe(part), ", which nobody made."), change.source());
+      reportConflict(Reason.of(change.describe(history), ", which nobody made."), change.source());
       return;
     }
-    Map<String, Change> same =
+    Map<String, Change> sameRevision =
         byRevision.computeIfAbsent(change.revision(), any -> new TreeMap<>());
     Optional<Change> other =
         Optional.ofNullable(value == null ? null : byValue.get(value))
             .filter(it -> it.revision() != change.revision() || !it.key().equals(change.key()))
-            .or(() -> same.values().stream().filter(it -> excludes(it, change, same)).findFirst());
+            .or(() ->
+                sameRevision.values().stream()
+                    .filter(it -> conflicts(it, change, sameRevision))
+                    .findFirst());
     if (other.isPresent()) {
-      conflict(
-          Reason.of("%s, but %s.").formatted(change.describe(part), other.get().describe(part)),
+      reportConflict(
+          Reason.of("%s, but %s.")
+              .formatted(change.describe(history), other.get().describe(history)),
           change.source(),
           other.get().source());
-    } else if (same.putIfAbsent(change.key(), change) == null) {
+    } else if (sameRevision.putIfAbsent(change.key(), change) == null) {
       byKey.computeIfAbsent(change.key(), any -> new TreeMap<>()).put(change.revision(), change);
       if (value != null) {
         byValue.put(value, change);
       }
     }
-    if (same.isEmpty()) {
+    if (sameRevision.isEmpty()) {
       byRevision.remove(change.revision());
     }
   }
 
-  private boolean hasWriter(Change change, Object value) {
+  private boolean checkWriter(Change change, Object value) {
     Integer writer = writers.get(value);
     if (writer == null) {
-      conflict(Reason.of(change.describe(part), ", which nobody wrote."), change.source());
+      reportConflict(Reason.of(change.describe(history), ", which nobody wrote."), change.source());
       return false;
     }
-    if (part.isFailed(writer) || part.invoked(writer) > part.completed(change.source())) {
-      conflict(
+    if (history.isFailed(writer) || history.invoked(writer) > history.completed(change.source())) {
+      reportConflict(
           Reason.of("%s, although %s %s.")
               .formatted(
-                  change.describe(part),
-                  part.describe(writer),
-                  part.isFailed(writer) ? "had failed" : "began only later"),
+                  change.describe(history),
+                  history.describe(writer),
+                  history.isFailed(writer) ? "had failed" : "began only later"),
           change.source(),
           writer);
       return false;
@@ -126,9 +133,9 @@ final class ChangeLog {
     return true;
   }
 
-  /** Whether two changes cannot have the same revision, which is that of one transaction. */
-  private boolean excludes(Change known, Change change, Map<String, Change> same) {
-    if (owners.containsKey(known.revision()) && !same.containsKey(change.key())) {
+  /** Whether two changes cannot share a revision, since a revision belongs to one transaction. */
+  private boolean conflicts(Change known, Change change, Map<String, Change> sameRevision) {
+    if (owners.containsKey(known.revision()) && !sameRevision.containsKey(change.key())) {
       return true;
     }
     return known.key().equals(change.key())
@@ -148,7 +155,7 @@ final class ChangeLog {
     return Optional.ofNullable(owners.get(revision));
   }
 
-  boolean has(Object value) {
+  boolean containsValue(Object value) {
     return byValue.containsKey(value);
   }
 
@@ -156,7 +163,7 @@ final class ChangeLog {
     return byRevision.navigableKeySet();
   }
 
-  Collection<Change> at(long revision) {
+  Collection<Change> changesAt(long revision) {
     return byRevision.getOrDefault(revision, Map.of()).values();
   }
 
@@ -164,7 +171,7 @@ final class ChangeLog {
   Optional<Change> first(long after, long upTo) {
     return Optional.ofNullable(byRevision.higherKey(after))
         .filter(it -> it <= upTo)
-        .flatMap(it -> at(it).stream().findFirst());
+        .flatMap(it -> changesAt(it).stream().findFirst());
   }
 
   /** The last change of a key up to a revision. */
@@ -174,7 +181,7 @@ final class ChangeLog {
         .map(Map.Entry::getValue);
   }
 
-  private void conflict(Reason sentence, int refused, int... others) {
+  private void reportConflict(Reason sentence, int refused, int... others) {
     violations.add(Violations.Rule.ONE_HISTORY, sentence, refused, others);
   }
 }

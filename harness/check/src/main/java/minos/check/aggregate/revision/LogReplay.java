@@ -20,53 +20,56 @@ import org.jspecify.annotations.Nullable;
  * Replays the log of changes on the model {@link EtcdStore}, and checks each result at its
  * revision. No search is needed, since the revisions give the order.
  *
- * <p>Revisions that nobody has shown may hide changes of unknown outcome, unless a watch has passed
- * them. After such a gap the state is unknown until a read returns all keys.
+ * <p>Revisions that no operation observed may hide changes of unknown outcome, unless a watch has
+ * covered them. After such a gap the state is unknown until a read returns all keys.
  */
 final class LogReplay {
   private static final EtcdStore MODEL = new EtcdStore();
 
-  private final ObjectHistory part;
+  private final ObjectHistory history;
   private final ChangeLog log;
   private final Violations violations;
 
-  /** For the first revision of each stretch that watches have passed, its last one. */
-  private final NavigableMap<Long, Long> watched = new TreeMap<>();
+  /** The ranges that watches have covered, as a map from first to last revision. */
+  private final NavigableMap<Long, Long> watchedRanges = new TreeMap<>();
 
   private final NavigableMap<Long, List<Integer>> reads = new TreeMap<>();
   private @Nullable Map<String, EtcdStore.Entry> entries;
   private int unchecked;
 
-  LogReplay(ObjectHistory part, ChangeLog log, Violations violations, List<WatchResult> watches) {
-    this.part = part;
+  LogReplay(
+      ObjectHistory history, ChangeLog log, Violations violations, List<WatchResult> watches) {
+    this.history = history;
     this.log = log;
     this.violations = violations;
     for (WatchResult watch :
         watches.stream().sorted(Comparator.comparingLong(WatchResult::after)).toList()) {
-      Map.Entry<Long, Long> last = watched.lastEntry();
+      Map.Entry<Long, Long> last = watchedRanges.lastEntry();
       boolean continues = last != null && watch.after() <= last.getValue();
-      watched.merge(
-          continues ? watched.lastKey() : watch.after() + 1,
-          watch.reached(watch.changes().size()),
+      watchedRanges.merge(
+          continues ? watchedRanges.lastKey() : watch.after() + 1,
+          watch.revisionAfter(watch.changes().size()),
           Math::max);
     }
   }
 
   /** Adds an operation that has changed nothing, and has seen the store at this revision. */
-  void read(int operation, long revision) {
+  void addRead(int operation, long revision) {
     reads.computeIfAbsent(revision, any -> new ArrayList<>()).add(operation);
   }
 
-  /** Returns how many results could not be checked. */
+  /** Replays the log, and returns how many results could not be checked. */
   int run() {
     NavigableSet<Long> revisions = new TreeSet<>(log.revisions());
     revisions.addAll(reads.keySet());
     long previous = 0;
     for (long revision : revisions) {
       long lastHidden =
-          log.at(revision).isEmpty() || log.owner(revision).isEmpty() ? revision : revision - 1;
-      Map.Entry<Long, Long> stretch = watched.floorEntry(previous + 1);
-      if (lastHidden > previous && (stretch == null || stretch.getValue() < lastHidden)) {
+          log.changesAt(revision).isEmpty() || log.owner(revision).isEmpty()
+              ? revision
+              : revision - 1;
+      Map.Entry<Long, Long> watchedRange = watchedRanges.floorEntry(previous + 1);
+      if (lastHidden > previous && (watchedRange == null || watchedRange.getValue() < lastHidden)) {
         entries = null;
       }
       log.owner(revision).ifPresent(owner -> check(owner, revision - 1));
@@ -78,7 +81,8 @@ final class LogReplay {
   }
 
   /**
-   * A transaction of unknown outcome must have had its whole effect, and a deletion needs a key.
+   * Applies the changes of a revision. A transaction of unknown outcome must have had its whole
+   * effect, and a deleted key must have existed.
    */
   private void apply(long revision) {
     Map<String, EtcdStore.Entry> before = entries;
@@ -86,7 +90,7 @@ final class LogReplay {
       return;
     }
     Map<String, EtcdStore.Entry> after = new TreeMap<>(before);
-    for (Change change : log.at(revision)) {
+    for (Change change : log.changesAt(revision)) {
       Object value = change.value();
       after.compute(
           change.key(),
@@ -97,13 +101,14 @@ final class LogReplay {
     }
     entries = after;
     EtcdStore.State state = new EtcdStore.State(revision - 1, before, Set.of());
-    for (Change change : log.owner(revision).isPresent() ? List.<Change>of() : log.at(revision)) {
+    for (Change change :
+        log.owner(revision).isPresent() ? List.<Change>of() : log.changesAt(revision)) {
       boolean fits =
           log.writer(change)
-              .filter(writer -> part.f(writer).equals("txn"))
+              .filter(writer -> history.f(writer).equals("txn"))
               .map(writer ->
                   MODEL
-                      .step(state, Call.of(part.operation(writer)))
+                      .step(state, Call.of(history.operation(writer)))
                       .filter(it -> it.entries().equals(after))
                       .isPresent())
               .orElse(change.value() != null || before.containsKey(change.key()));
@@ -111,26 +116,26 @@ final class LogReplay {
         violations.add(
             Violations.Rule.RESULTS,
             Reason.of("%s, but no transaction makes that revision of %s.")
-                .formatted(change.describe(part), MODEL.describe(state)),
+                .formatted(change.describe(history), MODEL.describe(state)),
             change.source());
       }
     }
   }
 
   private void check(int operation, long revision) {
-    Call call = Call.of(part.operation(operation));
+    Call call = Call.of(history.operation(operation));
     if (entries == null) {
       unchecked++;
       entries = EtcdStore.allEntries(call).orElse(null);
       return;
     }
     EtcdStore.State state = new EtcdStore.State(revision, entries, Set.of());
-    if (!MODEL.fitsAt(state, call)) {
+    if (!MODEL.resultMatches(state, call)) {
       violations.add(
           Violations.Rule.RESULTS,
           Reason.of("%s of %s returned %s, but the changes until then leave %s.")
               .formatted(
-                  part.describe(operation),
+                  history.describe(operation),
                   TextExcerpt.ofJson(call.argument()),
                   TextExcerpt.ofJson(call.result()),
                   MODEL.describe(state)),

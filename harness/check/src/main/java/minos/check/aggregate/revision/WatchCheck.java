@@ -16,52 +16,56 @@ import minos.model.EtcdCalls;
 import minos.model.EtcdStore;
 
 /**
- * Checks a store with revisions and watches: all operations show one log of changes, revisions
- * follow real time, each result is that of its revision, and every change arrives at a watch once
- * and in order.
+ * Checks a store with revisions and watches: all operations observe the same log of changes,
+ * revisions follow real time, each result matches the state at its revision, and every change
+ * arrives at a watch once and in order.
  *
- * <p>{@code txn} and {@code range} are those of {@link EtcdStore}, and a {@code write} is a put
- * whose revision is not told. No value is written twice. {@code watch} returns the next changes,
- * see {@link WatchResult}, and {@code watch-all} those up to the last one.
+ * <p>{@code txn} and {@code range} are the operations of {@link EtcdStore}, and a {@code write} is
+ * a put that returns no revision. No value is written twice. {@code watch} returns the next
+ * changes, see {@link WatchResult}, and {@code watch-all} returns all changes up to the latest.
  */
 public final class WatchCheck {
   private static final String WRITE = "write";
-  private static final String ALL = "watch-all";
+  private static final String WATCH_ALL = "watch-all";
 
-  private final ObjectHistory part;
+  private final ObjectHistory history;
   private final CheckFindings findings;
   private final Violations violations;
   private final ChangeLog log;
 
   /**
-   * The revision of each operation that has one: that of its change, or else the one that it saw.
+   * For each operation, the revision that it created, or else the revision that it read, if known.
    */
   private final Map<Integer, Long> revisions = new HashMap<>();
 
-  private WatchCheck(ObjectHistory part) {
-    this.part = part;
-    this.findings = new CheckFindings(part);
+  private WatchCheck(ObjectHistory history) {
+    this.history = history;
+    this.findings = new CheckFindings(history);
     this.violations = new Violations(findings);
-    this.log = new ChangeLog(part, violations);
+    this.log = new ChangeLog(history, violations);
   }
 
-  public static CheckFindings of(ObjectHistory part) {
-    WatchCheck check = new WatchCheck(part);
-    part.each("watch", List.of(WRITE, "txn", "range", "compact", "watch", ALL), check::noteValues);
+  public static CheckFindings of(ObjectHistory history) {
+    WatchCheck check = new WatchCheck(history);
+    history.validateEach(
+        "watch",
+        List.of(WRITE, "txn", "range", "compact", "watch", WATCH_ALL),
+        check::recordPossibleWrites);
     List<Integer> results =
-        Stream.of("txn", "range").flatMap(f -> part.okByEnd(f).stream()).toList();
+        Stream.of("txn", "range").flatMap(f -> history.okByCompletion(f).stream()).toList();
     List<WatchResult> watches =
-        part.operations()
-            .filter(it -> part.isOk(it) && part.f(it).startsWith("watch"))
-            .mapToObj(it -> WatchResult.of(part, it))
+        history
+            .operations()
+            .filter(it -> history.isOk(it) && history.f(it).startsWith("watch"))
+            .mapToObj(it -> WatchResult.of(history, it))
             .toList();
-    results.forEach(check::learnChanges);
+    results.forEach(check::recordChanges);
     watches.forEach(watch -> watch.changes().forEach(check.log::add));
-    results.forEach(check::learnFound);
-    watches.forEach(watch -> watch.check(part, check.log, check.violations));
+    results.forEach(check::recordReadValues);
+    watches.forEach(watch -> watch.check(history, check.log, check.violations));
     watches.stream()
-        .filter(watch -> part.f(watch.operation()).equals(ALL))
-        .forEach(check::checkEnd);
+        .filter(watch -> history.f(watch.operation()).equals(WATCH_ALL))
+        .forEach(check::checkFinalWatch);
     check.checkRealTime();
     check.checkResults(results, watches);
     check.checkLost();
@@ -69,31 +73,32 @@ public final class WatchCheck {
   }
 
   private Call call(int operation) {
-    return Call.of(part.operation(operation));
+    return Call.of(history.operation(operation));
   }
 
-  private void noteValues(int operation) {
-    if (part.f(operation).equals(WRITE)) {
-      log.mayWrite(operation, part.element(operation));
-    } else if (part.f(operation).equals("txn")) {
-      EtcdCalls.puts(call(operation)).forEach(put -> log.mayWrite(operation, put.getValue()));
-      if (part.isUnknown(operation)) {
-        EtcdCalls.deletes(call(operation)).forEach(key -> log.mayDelete(operation, key));
+  private void recordPossibleWrites(int operation) {
+    if (history.f(operation).equals(WRITE)) {
+      log.addPossibleWrite(operation, history.element(operation));
+    } else if (history.f(operation).equals("txn")) {
+      EtcdCalls.puts(call(operation))
+          .forEach(put -> log.addPossibleWrite(operation, put.getValue()));
+      if (history.isUnknown(operation)) {
+        EtcdCalls.deletes(call(operation)).forEach(key -> log.addPossibleDelete(operation, key));
       }
     }
   }
 
-  private void learnChanges(int operation) {
+  private void recordChanges(int operation) {
     Call call = call(operation);
     long revision =
         EtcdCalls.revision(call)
-            .orElseThrow(() -> part.wrong(operation, "the result has no \"revision\""));
+            .orElseThrow(() -> history.badInput(operation, "the result has no \"revision\""));
     revisions.put(operation, revision);
     log.addAll(operation, revision, EtcdCalls.changes(call));
   }
 
-  private void learnFound(int operation) {
-    for (EtcdCalls.Found found : EtcdCalls.found(call(operation))) {
+  private void recordReadValues(int operation) {
+    for (EtcdCalls.Found found : EtcdCalls.observedKeys(call(operation))) {
       if (found.value() != null) {
         log.add(new Change(operation, found.revision(), found.key(), found.value()));
       }
@@ -101,43 +106,44 @@ public final class WatchCheck {
   }
 
   /**
-   * An operation that begins after another has ended has no lower revision; a change has a higher
-   * one.
+   * Checks that revisions never decrease in real-time order, and that each change increases them.
    */
   private void checkRealTime() {
-    Set<Integer> changes = new HashSet<>();
+    Set<Integer> writers = new HashSet<>();
     for (long revision : log.revisions()) {
-      log.at(revision).stream()
+      log.changesAt(revision).stream()
           .flatMap(change -> log.writer(change).stream())
           .forEach(writer -> {
-            changes.add(writer);
+            writers.add(writer);
             revisions.putIfAbsent(writer, revision);
           });
     }
-    int highest = -1;
-    for (int event : part.events()) {
+    int highestOperation = -1;
+    for (int event : history.events()) {
       int operation = event >> 1;
       Long revision = revisions.get(operation);
-      long reached = revisions.getOrDefault(highest, Long.MIN_VALUE);
+      long highestRevision = revisions.getOrDefault(highestOperation, Long.MIN_VALUE);
       if (revision == null) {
         continue;
       }
       if ((event & 1) == 1) {
-        highest = part.isOk(operation) && revision > reached ? operation : highest;
-      } else if (revision < reached || (revision == reached && changes.contains(operation))) {
+        highestOperation =
+            history.isOk(operation) && revision > highestRevision ? operation : highestOperation;
+      } else if (revision < highestRevision
+          || (revision == highestRevision && writers.contains(operation))) {
         violations.add(
             Violations.Rule.REAL_TIME,
             Reason.of(
                     "%s has revision %d, but %s, which began only when that had ended, %s revision"
                         + " %d.")
                 .formatted(
-                    part.describe(highest),
-                    reached,
-                    part.describe(operation),
-                    changes.contains(operation) ? "made" : "saw",
+                    history.describe(highestOperation),
+                    highestRevision,
+                    history.describe(operation),
+                    writers.contains(operation) ? "made" : "saw",
                     revision),
             operation,
-            highest);
+            highestOperation);
       }
     }
   }
@@ -150,28 +156,28 @@ public final class WatchCheck {
     boolean isAnyMissed =
         violations.has(Violations.Rule.NONE_MISSED)
             || violations.has(Violations.Rule.NO_DELETION_MISSED);
-    LogReplay replay = new LogReplay(part, log, violations, isAnyMissed ? List.of() : watches);
+    LogReplay replay = new LogReplay(history, log, violations, isAnyMissed ? List.of() : watches);
     for (int operation : results) {
       Call call = call(operation);
-      EtcdCalls.found(call).forEach(found -> checkLatest(operation, found));
+      EtcdCalls.observedKeys(call).forEach(found -> checkNotStale(operation, found));
       EtcdStore.allEntries(call).ifPresent(all -> checkAbsent(operation, all.keySet()));
       if (EtcdCalls.changes(call).isEmpty()) {
-        replay.read(operation, EtcdCalls.readAt(call).orElseThrow());
+        replay.addRead(operation, EtcdCalls.readRevision(call).orElseThrow());
       }
     }
     int unchecked = replay.run();
     // The first read of all keys has nothing to be compared with.
     if (unchecked == results.size()) {
-      findings.unsure(
+      findings.addDoubt(
           "Not checked against the model: begin with a range of {}, which reads all keys.");
     } else if (unchecked > 1) {
-      findings.note(
+      findings.addNote(
           "%,d of %,d results were checked only for stale values: no watch had passed their revisions."
               .formatted(unchecked, results.size()));
     }
   }
 
-  private void checkLatest(int operation, EtcdCalls.Found found) {
+  private void checkNotStale(int operation, EtcdCalls.Found found) {
     log.last(found.key(), found.until())
         .filter(last -> last.revision() > found.revision())
         .ifPresent(last ->
@@ -179,11 +185,11 @@ public final class WatchCheck {
                 Violations.Rule.RESULTS,
                 Reason.of("%s found %s unchanged from revision %d to %d, but %s.")
                     .formatted(
-                        part.describe(operation),
+                        history.describe(operation),
                         found.key(),
                         found.revision(),
                         found.until(),
-                        last.describe(part)),
+                        last.describe(history)),
                 operation,
                 last.source()));
   }
@@ -200,51 +206,58 @@ public final class WatchCheck {
             violations.add(
                 Violations.Rule.RESULTS,
                 Reason.of("%s did not find %s at revision %d, but %s.")
-                    .formatted(part.describe(read), last.key(), revision, last.describe(part)),
+                    .formatted(
+                        history.describe(read), last.key(), revision, last.describe(history)),
                 read,
                 last.source()));
   }
 
   /** A final watch must reach each transaction that was acknowledged before it began. */
-  private void checkEnd(WatchResult all) {
-    long reached = all.reached(all.changes().size());
+  private void checkFinalWatch(WatchResult finalWatch) {
+    long reached = finalWatch.revisionAfter(finalWatch.changes().size());
     log.revisions().tailSet(reached, false).stream()
         .flatMap(revision -> log.owner(revision).stream())
-        .filter(owner -> part.completed(owner) < part.invoked(all.operation()))
+        .filter(owner -> history.completed(owner) < history.invoked(finalWatch.operation()))
         .findFirst()
         .ifPresent(owner ->
             violations.add(
                 Violations.Rule.NONE_MISSED,
                 Reason.of("%s ended at revision %d, but %s had made revision %d before.")
                     .formatted(
-                        part.describe(all.operation()),
+                        history.describe(finalWatch.operation()),
                         reached,
-                        part.describe(owner),
+                        history.describe(owner),
                         revisions.get(owner)),
-                all.operation(),
+                finalWatch.operation(),
                 owner));
   }
 
   private void checkLost() {
-    List<Integer> last = part.okByEnd(ALL);
-    if (last.isEmpty() || (part.okByEnd(WRITE).isEmpty() && part.okByEnd("txn").isEmpty())) {
-      findings.unsure(
+    List<Integer> finalWatches = history.okByCompletion(WATCH_ALL);
+    if (finalWatches.isEmpty()
+        || (history.okByCompletion(WRITE).isEmpty() && history.okByCompletion("txn").isEmpty())) {
+      findings.addDoubt(
           "Not checked for lost changes: "
-              + (last.isEmpty()
+              + (finalWatches.isEmpty()
                   ? "no final watch of all changes completed."
                   : "no write was acknowledged."));
       return;
     }
-    int all = Collections.max(last);
-    part.okByEnd(WRITE).stream()
-        .filter(write -> part.completed(write) < part.invoked(all) && !log.has(part.element(write)))
+    int finalWatch = Collections.max(finalWatches);
+    history.okByCompletion(WRITE).stream()
+        .filter(write ->
+            history.completed(write) < history.invoked(finalWatch)
+                && !log.containsValue(history.element(write)))
         .findFirst()
         .ifPresent(write ->
             violations.add(
                 Violations.Rule.NONE_MISSED,
                 Reason.of("No watch ever got the value %s of %s, not even %s.")
-                    .formatted(part.element(write), part.describe(write), part.describe(all)),
-                all,
+                    .formatted(
+                        history.element(write),
+                        history.describe(write),
+                        history.describe(finalWatch)),
+                finalWatch,
                 write));
   }
 }

@@ -9,41 +9,44 @@ import minos.check.aggregate.ObjectHistory;
 import minos.check.proof.Reason;
 
 /**
- * What a watch has returned: <code>{"after": 7, "changes": [[8, value, key], [9, null, key], [12]]}
- * </code> is a put, a deletion, and the notice that all changes up to revision 12 have been sent.
- * The key may be missing if there are no deletions. {@code "start"} is the {@code "after"} with
- * which the store was asked, if that was earlier in the same stream.
+ * The result of a watch: <code>{"after": 7, "changes": [[8, value, key], [9, null, key], [12]]}
+ * </code> is a put, a deletion, and a progress notification that all changes up to revision 12 have
+ * been sent. The key may be missing if there are no deletions. If the watch continues a stream,
+ * {@code "start"} is the {@code "after"} with which that stream was requested.
  *
- * @param changes in the order in which they came
+ * @param changes in order of arrival
  */
 record WatchResult(
-    int operation, long start, long after, List<Change> changes, List<Progress> notices) {
+    int operation, long start, long after, List<Change> changes, List<Progress> notifications) {
   /**
-   * @param position how many changes came before it
+   * A progress notification.
+   *
+   * @param position the number of changes that arrived before it
    */
   record Progress(long revision, int position) {}
 
-  static WatchResult of(ObjectHistory part, int operation) {
-    if (!(part.result(operation) instanceof Map<?, ?> fields
+  static WatchResult of(ObjectHistory history, int operation) {
+    if (!(history.result(operation) instanceof Map<?, ?> fields
         && fields.get("after") instanceof Long after
         && fields.get("changes") instanceof List<?> entries)) {
-      throw part.wrong(
+      throw history.badInput(
           operation,
-          "a watch returns the revision \"after\" and \"changes\", not " + part.result(operation));
+          "a watch returns the revision \"after\" and \"changes\", not "
+              + history.result(operation));
     }
     List<Change> changes = new ArrayList<>();
-    List<Progress> notices = new ArrayList<>();
+    List<Progress> notifications = new ArrayList<>();
     for (Object each : entries) {
       if (!(each instanceof List<?> entry
               && !entry.isEmpty()
               && entry.getFirst() instanceof Long revision)
           || (entry.size() == 2 && entry.getLast() == null)
           || entry.size() > 3) {
-        throw part.wrong(
+        throw history.badInput(
             operation, "a change is [revision, value] or [revision, value, key], not " + each);
       }
       if (entry.size() == 1) {
-        notices.add(new Progress(revision, changes.size()));
+        notifications.add(new Progress(revision, changes.size()));
       } else {
         changes.add(
             new Change(
@@ -58,43 +61,48 @@ record WatchResult(
         fields.get("start") instanceof Long start ? start : Long.MIN_VALUE,
         after,
         changes,
-        notices);
+        notifications);
   }
 
-  /** The revision that it had reached after so many changes. */
-  long reached(int count) {
+  /** The revision that the watch had reached after its first {@code count} changes. */
+  long revisionAfter(int count) {
     return count == 0 ? after : changes.get(count - 1).revision();
   }
 
-  /** Checks that it has got each change of the log once and in order, and no notice too early. */
-  void check(ObjectHistory part, ChangeLog log, Violations violations) {
+  /**
+   * Checks that the watch received each change of the log once and in order, and no progress
+   * notification too early.
+   */
+  void check(ObjectHistory history, ChangeLog log, Violations violations) {
     Set<String> keys = new HashSet<>();
     for (int i = 0; i < changes.size(); i++) {
       Change change = changes.get(i);
-      long position = reached(i);
-      if (i == 0 || change.revision() != position) {
+      long reachedRevision = revisionAfter(i);
+      if (i == 0 || change.revision() != reachedRevision) {
         keys.clear();
       }
       if (change.revision() <= start) {
         violations.add(
             Violations.Rule.NOT_BEFORE_START,
             Reason.of("%s, although it had asked for the changes after revision %d.")
-                .formatted(change.describe(part), start),
+                .formatted(change.describe(history), start),
             operation);
         return;
       }
-      if (change.revision() <= after || change.revision() < position || !keys.add(change.key())) {
+      if (change.revision() <= after
+          || change.revision() < reachedRevision
+          || !keys.add(change.key())) {
         violations.add(
             Violations.Rule.ONCE_IN_ORDER,
             Reason.of("%s after revision %d: again, or out of order.")
-                .formatted(change.describe(part), position),
+                .formatted(change.describe(history), reachedRevision),
             operation);
         return;
       }
-      boolean endsRevision = i + 1 == changes.size() || reached(i + 2) != change.revision();
-      log.first(position, change.revision() - 1)
+      boolean endsRevision = i + 1 == changes.size() || revisionAfter(i + 2) != change.revision();
+      log.first(reachedRevision, change.revision() - 1)
           .or(() ->
-              log.at(change.revision()).stream()
+              log.changesAt(change.revision()).stream()
                   .filter(it -> endsRevision && !keys.contains(it.key()))
                   .findFirst())
           .ifPresent(missed ->
@@ -103,29 +111,31 @@ record WatchResult(
                       ? Violations.Rule.NO_DELETION_MISSED
                       : Violations.Rule.NONE_MISSED,
                   Reason.of("%s right after revision %d, but %s: it has missed that change.")
-                      .formatted(change.describe(part), position, missed.describe(part)),
+                      .formatted(
+                          change.describe(history), reachedRevision, missed.describe(history)),
                   operation,
                   missed.source()));
     }
-    notices.forEach(notice -> check(notice, part, log, violations));
+    notifications.forEach(notification -> check(notification, history, log, violations));
   }
 
-  private void check(Progress notice, ObjectHistory part, ChangeLog log, Violations violations) {
-    long position = reached(notice.position());
-    Reason told =
+  private void check(
+      Progress notification, ObjectHistory history, ChangeLog log, Violations violations) {
+    long reachedRevision = revisionAfter(notification.position());
+    Reason description =
         Reason.of("%s was told at revision %d that it had all changes up to revision %d")
-            .formatted(part.describe(operation), position, notice.revision());
-    if (notice.revision() < position) {
+            .formatted(history.describe(operation), reachedRevision, notification.revision());
+    if (notification.revision() < reachedRevision) {
       violations.add(
           Violations.Rule.PROGRESS_FORWARD,
-          Reason.of(told, ": its progress goes back."),
+          Reason.of(description, ": its progress goes back."),
           operation);
     }
-    log.first(position, notice.revision())
+    log.first(reachedRevision, notification.revision())
         .ifPresent(missed ->
             violations.add(
                 Violations.Rule.PROGRESS_AFTER_CHANGES,
-                Reason.of("%s, but %s.").formatted(told, missed.describe(part)),
+                Reason.of("%s, but %s.").formatted(description, missed.describe(history)),
                 operation,
                 missed.source()));
   }

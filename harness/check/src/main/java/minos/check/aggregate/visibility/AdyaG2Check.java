@@ -14,43 +14,47 @@ public final class AdyaG2Check {
   private AdyaG2Check() {}
 
   /**
-   * @param inRealTime whether a read must find the row of an insert that ended before it began
+   * Checks the history of one key.
+   *
+   * @param inRealTime whether a read must find the row of an insert that ended before the read
+   *     began
    */
-  public static CheckFindings of(ObjectHistory part, boolean inRealTime) {
-    part.each("adya-g2", List.of("insert", "read"), operation -> {});
-    if (part.operations()
-        .anyMatch(insert -> part.columns().keyAt(part.columns().key(insert)) == null)) {
-      throw part.wrong(0, "an insert takes [key, [id, id]], not " + part.argument(0));
+  public static CheckFindings of(ObjectHistory history, boolean inRealTime) {
+    history.validateEach("adya-g2", List.of("insert", "read"), operation -> {});
+    if (history
+        .operations()
+        .anyMatch(insert -> history.columns().keyAt(history.columns().key(insert)) == null)) {
+      throw history.badInput(0, "an insert takes [key, [id, id]], not " + history.argument(0));
     }
-    CheckFindings findings = new CheckFindings(part);
-    List<Integer> inserts = part.okByEnd("insert");
+    CheckFindings findings = new CheckFindings(history);
+    List<Integer> inserts = history.okByCompletion("insert");
     if (inserts.size() > 1) {
-      findings.wrong(
+      findings.addViolation(
           Reason.of("%s and %s both succeeded, so neither saw the row of the other (G2).")
-              .formatted(part.describe(inserts.get(0)), part.describe(inserts.get(1))),
+              .formatted(history.describe(inserts.get(0)), history.describe(inserts.get(1))),
           inserts.get(1),
           inserts.get(0));
     }
-    part.okByEnd("read").stream()
-        .filter(read -> inserts.size() < 2 && part.list(read).orElse(List.of()).size() > 1)
+    history.okByCompletion("read").stream()
+        .filter(read -> inserts.size() < 2 && history.resultList(read).orElse(List.of()).size() > 1)
         .findFirst()
         .ifPresent(read ->
-            findings.wrong(
+            findings.addViolation(
                 Reason.of(
                         "%s found the rows of both inserts, so neither saw that of the other (G2).")
-                    .formatted(part.describe(read)),
+                    .formatted(history.describe(read)),
                 read));
     if (inRealTime && inserts.size() == 1) {
       int insert = inserts.getFirst();
-      part.okByEnd("read").stream()
+      history.okByCompletion("read").stream()
           .filter(read ->
-              part.completed(insert) < part.invoked(read)
-                  && !part.list(read).orElse(List.of()).contains(part.element(insert)))
+              history.completed(insert) < history.invoked(read)
+                  && !history.resultList(read).orElse(List.of()).contains(history.element(insert)))
           .findFirst()
           .ifPresent(read ->
-              findings.wrong(
+              findings.addViolation(
                   Reason.of("%s lacks the row of %s.")
-                      .formatted(part.describe(read), part.describe(insert)),
+                      .formatted(history.describe(read), history.describe(insert)),
                   read,
                   insert));
     }

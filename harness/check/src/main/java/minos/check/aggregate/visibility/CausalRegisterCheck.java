@@ -10,9 +10,9 @@ import minos.check.aggregate.ObjectHistory;
 import minos.check.proof.Reason;
 
 /**
- * Checks Jepsen's workload {@code causal}. One client after another reads a register that begins
- * with 0, and writes 1, 2 and so on. Each operation has the {@code position} of the store after it,
- * and as its {@code link} the position that it asked to follow.
+ * Checks Jepsen's workload {@code causal}. Clients take turns to read a register that begins with
+ * 0, and to write 1, 2 and so on. The {@code position} of an operation is the store's position
+ * after it; its {@code link} is the position that it must follow.
  */
 public final class CausalRegisterCheck {
   public static final String POSITION = "position";
@@ -20,58 +20,58 @@ public final class CausalRegisterCheck {
 
   private static final String READ_INIT = "read-init";
 
-  private final ObjectHistory part;
+  private final ObjectHistory history;
   private final CheckFindings findings;
 
   /**
    * The values that the register may hold: the last certain one, and later writes that timed out.
    */
-  private final Set<Object> possible = new LinkedHashSet<>(List.of(0L));
+  private final Set<Object> possibleValues = new LinkedHashSet<>(List.of(0L));
 
   private int previous = -1;
 
-  private CausalRegisterCheck(ObjectHistory part) {
-    this.part = part;
-    this.findings = new CheckFindings(part);
+  private CausalRegisterCheck(ObjectHistory history) {
+    this.history = history;
+    this.findings = new CheckFindings(history);
   }
 
-  public static CheckFindings of(ObjectHistory part) {
-    CausalRegisterCheck check = new CausalRegisterCheck(part);
-    part.each("causal", List.of(READ_INIT, "read", "write"), check::add);
+  public static CheckFindings of(ObjectHistory history) {
+    CausalRegisterCheck check = new CausalRegisterCheck(history);
+    history.validateEach("causal", List.of(READ_INIT, "read", "write"), check::checkOperation);
     return check.findings;
   }
 
-  private void add(int operation) {
-    if (previous >= 0 && part.completed(previous) > part.invoked(operation)) {
-      throw part.wrong(
+  private void checkOperation(int operation) {
+    if (previous >= 0 && history.completed(previous) > history.invoked(operation)) {
+      throw history.badInput(
           operation,
           "causal needs one operation at a time on each key; for others use --consistency"
               + " sequential");
     }
-    boolean writes = part.f(operation).equals("write");
-    if (!part.isOk(operation)) {
-      if (writes && part.isUnknown(operation)) {
-        possible.add(part.element(operation));
+    boolean writes = history.f(operation).equals("write");
+    if (!history.isOk(operation)) {
+      if (writes && history.isUnknown(operation)) {
+        possibleValues.add(history.element(operation));
       }
       return;
     }
     checkLink(operation);
-    Object value = writes ? part.element(operation) : part.result(operation);
-    boolean saysNothing = value == null && part.f(operation).equals("read");
+    Object value = writes ? history.element(operation) : history.result(operation);
+    boolean isNilRead = value == null && history.f(operation).equals("read");
     if (writes) {
-      possible.clear();
-      possible.add(part.element(operation));
-    } else if (saysNothing && !possible.contains(0L)) {
-      findings.note(
+      possibleValues.clear();
+      possibleValues.add(history.element(operation));
+    } else if (isNilRead && !possibleValues.contains(0L)) {
+      findings.addNote(
           Reason.of("%s found nil after a write; Jepsen takes that for a read without a result.")
-              .formatted(part.describe(operation)));
-    } else if (!saysNothing && !possible.contains(value)) {
-      findings.wrong(
+              .formatted(history.describe(operation)));
+    } else if (!isNilRead && !possibleValues.contains(value)) {
+      findings.addViolation(
           Reason.of("%s found %s, but the register held %s.")
               .formatted(
-                  part.describe(operation),
+                  history.describe(operation),
                   value == null ? "nil" : value,
-                  possible.stream().map(String::valueOf).collect(Collectors.joining(" or "))),
+                  possibleValues.stream().map(String::valueOf).collect(Collectors.joining(" or "))),
           operation,
           previous < 0 ? operation : previous);
     }
@@ -79,12 +79,12 @@ public final class CausalRegisterCheck {
   }
 
   private void checkLink(int operation) {
-    Object link = part.field(operation, LINK);
-    Object position = previous < 0 ? null : part.field(previous, POSITION);
+    Object link = history.field(operation, LINK);
+    Object position = previous < 0 ? null : history.field(previous, POSITION);
     if (!"init".equals(link) && !Objects.equals(link, position)) {
-      findings.wrong(
+      findings.addViolation(
           Reason.of("%s follows position %s, but the last one seen is %s.")
-              .formatted(part.describe(operation), link, position),
+              .formatted(history.describe(operation), link, position),
           operation,
           previous < 0 ? operation : previous);
     }

@@ -17,43 +17,45 @@ public final class CausalReverseCheck {
   private CausalReverseCheck() {}
 
   /**
+   * Checks the history of one key.
+   *
    * @param strict whether reads may find only elements that were written
    */
-  public static CheckFindings of(ObjectHistory part, boolean strict) {
-    CheckFindings findings = new CheckFindings(part, strict);
-    part.each("causal-reverse", List.of("write", "read"), operation -> {});
-    Map<Object, Integer> writes = part.writes();
-    List<Integer> acknowledged = part.okByEnd("write");
-    for (int read : part.okByEnd("read")) {
-      Set<Object> found = new HashSet<>(part.list(read).orElse(List.of()));
-      int last = -1;
+  public static CheckFindings of(ObjectHistory history, boolean strict) {
+    CheckFindings findings = new CheckFindings(history, strict);
+    history.validateEach("causal-reverse", List.of("write", "read"), operation -> {});
+    Map<Object, Integer> writes = history.writes();
+    List<Integer> acknowledged = history.okByCompletion("write");
+    for (int read : history.okByCompletion("read")) {
+      Set<Object> found = new HashSet<>(history.resultList(read).orElse(List.of()));
+      int lastSeenWrite = -1;
       for (Object element : found) {
         Integer write = writes.get(element);
-        if (write == null || part.isFailed(write)) {
-          findings.finding(
+        if (write == null || history.isFailed(write)) {
+          findings.addStrictViolation(
               Reason.of("%s found %s, %s.")
                   .formatted(
-                      part.describe(read),
+                      history.describe(read),
                       element,
                       write == null ? "which nobody wrote" : "whose write failed"),
               read);
         }
-        last = write == null ? last : Math.max(last, write);
+        lastSeenWrite = write == null ? lastSeenWrite : Math.max(lastSeenWrite, write);
       }
-      int later = last;
+      int later = lastSeenWrite;
       acknowledged.stream()
-          .takeWhile(write -> later >= 0 && part.completed(write) < part.invoked(later))
-          .filter(write -> !found.contains(part.element(write)))
+          .takeWhile(write -> later >= 0 && history.completed(write) < history.invoked(later))
+          .filter(write -> !found.contains(history.element(write)))
           .findFirst()
           .ifPresent(missed ->
-              findings.wrong(
+              findings.addViolation(
                   Reason.of("%s found %s, but not %s, although %s had completed before %s began.")
                       .formatted(
-                          part.describe(read),
-                          part.element(later),
-                          part.element(missed),
-                          part.describe(missed),
-                          part.describe(later)),
+                          history.describe(read),
+                          history.element(later),
+                          history.element(missed),
+                          history.describe(missed),
+                          history.describe(later)),
                   read,
                   missed,
                   later));

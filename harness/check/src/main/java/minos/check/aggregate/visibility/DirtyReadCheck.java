@@ -11,10 +11,10 @@ import minos.check.aggregate.ObjectHistory;
 import minos.check.proof.Reason;
 
 /**
- * Checks the two workloads that Jepsen calls {@code dirty-read}. In one, a write sets all rows to a
- * value of its own, and no read may find that of a failed write. In the other, a write inserts an
- * element and a read succeeds if it finds one; each {@code strong-read} at the end must have all
- * elements that were written or found.
+ * Checks the two workloads that Jepsen calls {@code dirty-read}. In the first, a write sets all
+ * rows to a unique value, and no read may return the value of a failed write. In the second, a
+ * write inserts an element and a read succeeds if it finds its element; each {@code strong-read} at
+ * the end must return all elements that were written or found.
  */
 public final class DirtyReadCheck {
   private static final String STRONG_READ = "strong-read";
@@ -25,65 +25,77 @@ public final class DirtyReadCheck {
   private DirtyReadCheck() {}
 
   /**
+   * Checks a history of either workload.
+   *
    * @param strict whether all rows of a read must have the same value
    */
-  public static CheckFindings of(ObjectHistory part, boolean strict) {
-    part.each("dirty-read", OPERATIONS, operation -> {});
-    CheckFindings findings = new CheckFindings(part, strict);
-    if (part.operations()
+  public static CheckFindings of(ObjectHistory history, boolean strict) {
+    history.validateEach("dirty-read", OPERATIONS, operation -> {});
+    CheckFindings findings = new CheckFindings(history, strict);
+    if (history
+        .operations()
         .allMatch(one ->
-            part.f(one).equals("write")
-                || (part.f(one).equals("read") && part.argument(one) == null))) {
-      checkRows(part, findings);
+            history.f(one).equals("write")
+                || (history.f(one).equals("read") && history.argument(one) == null))) {
+      checkRows(history, findings);
     } else {
-      checkElements(part, findings);
+      checkElements(history, findings);
     }
     return findings;
   }
 
-  private static void checkRows(ObjectHistory part, CheckFindings findings) {
-    Map<Object, Integer> writes = part.writes();
+  private static void checkRows(ObjectHistory history, CheckFindings findings) {
+    Map<Object, Integer> writes = history.writes();
     for (int read : findings.requireReads()) {
-      List<?> values = part.list(read).orElse(List.of()).stream().distinct().toList();
+      List<?> values = history.resultList(read).orElse(List.of()).stream().distinct().toList();
       for (Object value : values) {
         Integer write = writes.get(value);
-        if (write != null && part.isFailed(write)) {
-          findings.wrong(
+        if (write != null && history.isFailed(write)) {
+          findings.addViolation(
               Reason.of("%s found %s, although %s had failed.")
-                  .formatted(part.describe(read), value, part.describe(write)),
+                  .formatted(history.describe(read), value, history.describe(write)),
               read,
               write);
         }
       }
       if (values.size() > 1) {
-        findings.finding(
+        findings.addStrictViolation(
             Reason.of("%s found the values of several writes: %s.")
-                .formatted(part.describe(read), values),
+                .formatted(history.describe(read), values),
             read);
       }
     }
   }
 
-  private static void checkElements(ObjectHistory part, CheckFindings findings) {
-    List<Integer> last = part.okByEnd(STRONG_READ);
-    if (last.isEmpty()) {
-      findings.unsure("Not checked: no strong-read completed.");
+  private static void checkElements(ObjectHistory history, CheckFindings findings) {
+    List<Integer> strongReads = history.okByCompletion(STRONG_READ);
+    if (strongReads.isEmpty()) {
+      findings.addDoubt("Not checked: no strong-read completed.");
     }
-    Map<Object, Integer> known = new LinkedHashMap<>();
-    part.okByEnd("write").forEach(write -> known.putIfAbsent(part.element(write), write));
-    part.okByEnd("read").forEach(read -> known.putIfAbsent(part.element(read), read));
-    last.forEach(read ->
-        part.list(read).orElse(List.of()).forEach(element -> known.putIfAbsent(element, read)));
-    for (int read : last) {
-      Set<Object> found = new HashSet<>(part.list(read).orElse(List.of()));
+    Map<Object, Integer> provenBy = new LinkedHashMap<>();
+    history
+        .okByCompletion("write")
+        .forEach(write -> provenBy.putIfAbsent(history.element(write), write));
+    history
+        .okByCompletion("read")
+        .forEach(read -> provenBy.putIfAbsent(history.element(read), read));
+    strongReads.forEach(read ->
+        history
+            .resultList(read)
+            .orElse(List.of())
+            .forEach(element -> provenBy.putIfAbsent(element, read)));
+    for (int read : strongReads) {
+      Set<Object> found = new HashSet<>(history.resultList(read).orElse(List.of()));
       List<Object> missing =
-          known.keySet().stream().filter(element -> !found.contains(element)).toList();
+          provenBy.keySet().stream().filter(element -> !found.contains(element)).toList();
       if (!missing.isEmpty()) {
-        int witness = Objects.requireNonNull(known.get(missing.getFirst()));
-        findings.wrong(
+        int witness = Objects.requireNonNull(provenBy.get(missing.getFirst()));
+        findings.addViolation(
             Reason.of("%s lacks %s. The first is known from %s.")
                 .formatted(
-                    part.describe(read), ObjectHistory.some(missing), part.describe(witness)),
+                    history.describe(read),
+                    ObjectHistory.summarize(missing),
+                    history.describe(witness)),
             read,
             witness);
       }

@@ -15,30 +15,31 @@ import minos.check.proof.Reason;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Checks the two workloads that Jepsen calls {@code monotonic}. In that of TiDB, {@code inc} raises
- * one counter and {@code read} returns several; some order of the operations must keep real time
- * and let no counter fall. In that of CockroachDB, {@code add} inserts a row with the next value,
- * and the last read returns all rows by their timestamps; the values must rise.
+ * Checks the two workloads that Jepsen calls {@code monotonic}. In TiDB's, {@code inc} increments
+ * one counter and {@code read} returns several; there must be an order of the operations that
+ * respects real time and in which no counter decreases. In CockroachDB's, {@code add} inserts a row
+ * with the next value, and the last read returns all rows sorted by timestamp; the values must
+ * increase.
  */
 public final class MonotonicCheck {
   /** The field of a row that has its value. */
-  public static final String VALUE = "val";
+  public static final String VALUE_FIELD = "val";
 
-  /** What a counter that does not exist yet counts as: less than its first value. */
+  /** The value of a counter that does not exist yet; less than its first value. */
   private static final long ABSENT = -1;
 
-  private final ObjectHistory part;
+  private final ObjectHistory history;
   private final CheckFindings findings;
 
-  private MonotonicCheck(ObjectHistory part) {
-    this.part = part;
-    this.findings = new CheckFindings(part);
+  private MonotonicCheck(ObjectHistory history) {
+    this.history = history;
+    this.findings = new CheckFindings(history);
   }
 
-  public static CheckFindings of(ObjectHistory part) {
-    MonotonicCheck check = new MonotonicCheck(part);
-    boolean hasRows = part.has("add");
-    part.each("monotonic", List.of(hasRows ? "add" : "inc", "read"), operation -> {});
+  public static CheckFindings of(ObjectHistory history) {
+    MonotonicCheck check = new MonotonicCheck(history);
+    boolean hasRows = history.has("add");
+    history.validateEach("monotonic", List.of(hasRows ? "add" : "inc", "read"), operation -> {});
     List<Integer> reads = check.findings.requireReads();
     if (!hasRows) {
       check.checkCounters();
@@ -49,18 +50,18 @@ public final class MonotonicCheck {
   }
 
   private void checkCounters() {
-    DependencyGraph.Builder graph = new DependencyGraph.Builder(part.columns().size());
+    DependencyGraph.Builder graph = new DependencyGraph.Builder(history.columns().size());
     Map<Object, TreeMap<Long, List<Integer>>> byKey = new LinkedHashMap<>();
-    int ended = graph.joint();
-    for (int event : part.events()) {
+    int afterCompletions = graph.addAuxiliaryNode();
+    for (int event : history.events()) {
       int operation = event >> 1;
-      if (part.isOk(operation) && (event & 1) == 0) {
-        graph.edge(ended, operation, DependencyGraph.WR, 0);
-      } else if (part.isOk(operation)) {
-        int next = graph.joint();
-        graph.edge(ended, next, DependencyGraph.WR, 0);
-        graph.edge(operation, next, DependencyGraph.WR, 0);
-        ended = next;
+      if (history.isOk(operation) && (event & 1) == 0) {
+        graph.addEdge(afterCompletions, operation, DependencyGraph.WR, 0);
+      } else if (history.isOk(operation)) {
+        int next = graph.addAuxiliaryNode();
+        graph.addEdge(afterCompletions, next, DependencyGraph.WR, 0);
+        graph.addEdge(operation, next, DependencyGraph.WR, 0);
+        afterCompletions = next;
         counters(operation)
             .forEach((key, value) ->
                 byKey
@@ -70,27 +71,27 @@ public final class MonotonicCheck {
       }
     }
     for (TreeMap<Long, List<Integer>> byValue : byKey.values()) {
-      int lower = graph.joint();
+      int afterLowerValues = graph.addAuxiliaryNode();
       for (List<Integer> operations : byValue.values()) {
-        int next = graph.joint();
+        int next = graph.addAuxiliaryNode();
         for (int operation : operations) {
-          graph.edge(lower, operation, DependencyGraph.WR, 0);
-          graph.edge(operation, next, DependencyGraph.WR, 0);
+          graph.addEdge(afterLowerValues, operation, DependencyGraph.WR, 0);
+          graph.addEdge(operation, next, DependencyGraph.WR, 0);
         }
-        lower = next;
+        afterLowerValues = next;
       }
     }
-    findings.wrongIfCyclic(
+    findings.checkAcyclic(
         "A counter fell. Each of these found a lower value than the next or ended before it began,"
             + " and so did the last one with the first: %s.",
-        graph, one -> Reason.of(part.describe(one), " with ", counters(one)));
+        graph, one -> Reason.of(history.describe(one), " with ", counters(one)));
   }
 
   private Map<Object, Long> counters(int operation) {
-    if (!(part.result(operation) instanceof Map<?, ?> map)) {
-      throw part.wrong(
+    if (!(history.result(operation) instanceof Map<?, ?> map)) {
+      throw history.badInput(
           operation,
-          part.f(operation) + " returns a map of counters, not " + part.result(operation));
+          history.f(operation) + " returns a map of counters, not " + history.result(operation));
     }
     Map<Object, Long> counters = new LinkedHashMap<>();
     map.forEach((key, value) -> {
@@ -99,38 +100,40 @@ public final class MonotonicCheck {
       } else if (value == null) {
         counters.put(key, ABSENT);
       } else {
-        throw part.wrong(operation, "a counter is a whole number, not " + value);
+        throw history.badInput(operation, "a counter is a whole number, not " + value);
       }
     });
     return counters;
   }
 
   private void checkRows(int read) {
-    List<?> rows = part.list(read).orElse(List.of());
+    List<?> rows = history.resultList(read).orElse(List.of());
     for (int at = 1; at < rows.size(); at++) {
       Object before = rows.get(at - 1);
       Object row = rows.get(at);
-      if (number(read, before, VALUE).compareTo(number(read, row, VALUE)) >= 0
+      if (number(read, before, VALUE_FIELD).compareTo(number(read, row, VALUE_FIELD)) >= 0
           || number(read, before, "sts").compareTo(number(read, row, "sts")) > 0) {
-        findings.wrong(
+        findings.addViolation(
             Reason.of("%s found %s after %s, but values must rise with their timestamps.")
-                .formatted(part.describe(read), row, before),
+                .formatted(history.describe(read), row, before),
             read);
       }
     }
     Set<BigDecimal> found =
-        rows.stream().map(row -> number(read, row, VALUE)).collect(Collectors.toSet());
-    part.named("add")
-        .filter(add -> !part.isUnknown(add) && part.result(add) != null)
-        .filter(add -> part.isFailed(add) || part.completed(add) < part.invoked(read))
-        .filter(add -> part.isOk(add) != found.contains(number(add, part.result(add), VALUE)))
+        rows.stream().map(row -> number(read, row, VALUE_FIELD)).collect(Collectors.toSet());
+    history
+        .named("add")
+        .filter(add -> !history.isUnknown(add) && history.result(add) != null)
+        .filter(add -> history.isFailed(add) || history.completed(add) < history.invoked(read))
+        .filter(add ->
+            history.isOk(add) != found.contains(number(add, history.result(add), VALUE_FIELD)))
         .forEach(add ->
-            findings.wrong(
+            findings.addViolation(
                 Reason.of(
-                        part.isOk(add)
+                        history.isOk(add)
                             ? "%s lacks the row of %s."
                             : "%s found the row of %s, which had failed.")
-                    .formatted(part.describe(read), part.describe(add)),
+                    .formatted(history.describe(read), history.describe(add)),
                 read,
                 add));
   }
@@ -139,7 +142,7 @@ public final class MonotonicCheck {
     if (row instanceof Map<?, ?> map && map.get(field) instanceof Number number) {
       return new BigDecimal(number.toString());
     }
-    throw part.wrong(
+    throw history.badInput(
         operation, "a row has a number in its field %s, but this is %s".formatted(field, row));
   }
 }

@@ -16,20 +16,21 @@ import org.jspecify.annotations.Nullable;
 public final class SubkeyOrderCheck {
   private SubkeyOrderCheck() {}
 
-  public static CheckFindings of(ObjectHistory part) {
-    part.each("sequential", List.of("write", "read"), operation -> {});
-    CheckFindings findings = new CheckFindings(part);
+  public static CheckFindings of(ObjectHistory history) {
+    history.validateEach("sequential", List.of("write", "read"), operation -> {});
+    CheckFindings findings = new CheckFindings(history);
     for (int read : findings.requireReads()) {
       List<?> subkeys =
-          subkeys(part.result(read))
+          subkeys(history.result(read))
               .orElseThrow(() ->
-                  part.wrong(read, "a read returns [key, subkeys], not " + part.result(read)));
+                  history.badInput(
+                      read, "a read returns [key, subkeys], not " + history.result(read)));
       if (subkeys.stream().dropWhile(Objects::isNull).anyMatch(Objects::isNull)) {
-        findings.wrong(
+        findings.addViolation(
             Reason.of(
                     "%s found %s: it missed a subkey that was written before one that it had"
                         + " already found.")
-                .formatted(part.describe(read), subkeys),
+                .formatted(history.describe(read), subkeys),
             read);
       }
     }

@@ -14,35 +14,40 @@ public final class UpsertCheck {
   private UpsertCheck() {}
 
   /**
-   * @param strict whether a read that begins after the upsert must find the id that it returned
+   * Checks the history of one record.
+   *
+   * @param strict whether a read that begins after the upsert must find the id that the upsert
+   *     returned
    */
-  public static CheckFindings of(ObjectHistory part, boolean strict) {
-    part.each("upsert", List.of("upsert", "read"), operation -> {});
-    CheckFindings findings = new CheckFindings(part, strict);
-    List<Integer> upserts = part.okByEnd("upsert");
+  public static CheckFindings of(ObjectHistory history, boolean strict) {
+    history.validateEach("upsert", List.of("upsert", "read"), operation -> {});
+    CheckFindings findings = new CheckFindings(history, strict);
+    List<Integer> upserts = history.okByCompletion("upsert");
     int first = upserts.isEmpty() ? -1 : upserts.getFirst();
     if (upserts.size() > 1) {
-      findings.wrong(
+      findings.addViolation(
           Reason.of("%s and %s both created the record.")
-              .formatted(part.describe(first), part.describe(upserts.get(1))),
+              .formatted(history.describe(first), history.describe(upserts.get(1))),
           upserts.get(1),
           first);
     }
-    // Without an acknowledged upsert, the first read tells the id that one of unknown outcome made.
-    Object id = first < 0 ? null : part.result(first);
-    OptionalInt begin =
-        part.named("upsert").filter(one -> !part.isFailed(one)).map(part::invoked).min();
-    for (int read : part.okByEnd("read")) {
-      boolean mayExist = begin.isPresent() && begin.getAsInt() < part.completed(read);
-      List<?> ids = part.list(read).orElse(List.of());
+    // If no upsert was acknowledged, the first read reveals the id created by an upsert of unknown
+    // outcome.
+    Object id = first < 0 ? null : history.result(first);
+    OptionalInt firstInvocation =
+        history.named("upsert").filter(one -> !history.isFailed(one)).map(history::invoked).min();
+    for (int read : history.okByCompletion("read")) {
+      boolean mayExist =
+          firstInvocation.isPresent() && firstInvocation.getAsInt() < history.completed(read);
+      List<?> ids = history.resultList(read).orElse(List.of());
       id = id == null && !ids.isEmpty() ? ids.getFirst() : id;
-      Reason found = Reason.of("%s found the records %s").formatted(part.describe(read), ids);
+      Reason found = Reason.of("%s found the records %s").formatted(history.describe(read), ids);
       if (ids.size() > 1) {
-        findings.wrong(Reason.of(found, ", but only one may exist."), read);
+        findings.addViolation(Reason.of(found, ", but only one may exist."), read);
       } else if (ids.isEmpty()
-          ? first >= 0 && part.completed(first) < part.invoked(read)
+          ? first >= 0 && history.completed(first) < history.invoked(read)
           : !mayExist || !ids.contains(id)) {
-        findings.finding(
+        findings.addStrictViolation(
             Reason.of(found, ", but ", mayExist ? "the id is " + id : "none was created", "."),
             read);
       }

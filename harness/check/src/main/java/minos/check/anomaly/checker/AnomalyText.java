@@ -35,7 +35,7 @@ record AnomalyText(Transactions transactions) {
                       at == size - 1 ? "but " : "",
                       one,
                       other,
-                      because(links.get(at), next, one, other));
+                      explainLink(links.get(at), next, one, other));
             })
             .toList();
     List<Reason> names =
@@ -48,13 +48,13 @@ record AnomalyText(Transactions transactions) {
   }
 
   /** Explains why the versions of a key have no order. Ends without a full stop. */
-  Reason of(OrderSearch.Contradiction why) {
-    OrderSearch.OrderConflict misfit = why.misfit();
-    String key = String.valueOf(transactions.key(misfit.key()));
-    Reason writer = transactions.describe(misfit.writer());
-    Reason other = transactions.describe(misfit.other());
-    Reason words =
-        misfit.reader() < 0
+  Reason of(OrderSearch.Contradiction contradiction) {
+    OrderSearch.OrderConflict conflict = contradiction.conflict();
+    String key = String.valueOf(transactions.key(conflict.key()));
+    Reason writer = transactions.describe(conflict.writer());
+    Reason other = transactions.describe(conflict.other());
+    Reason description =
+        conflict.reader() < 0
             ? Reason.of(
                     "%s and %s both wrote %s, so one of them must have committed before the other"
                         + " began, but the reads rule out both orders")
@@ -62,33 +62,33 @@ record AnomalyText(Transactions transactions) {
             : Reason.of(
                     "%s read %s as %s wrote it; %s also wrote %s, but the reads rule out that it"
                         + " did so before that write or after that read")
-                .formatted(transactions.describe(misfit.reader()), key, writer, other, key);
-    List<Integer> more = new ArrayList<>(why.transactions());
-    more.removeAll(List.of(misfit.writer(), misfit.other(), misfit.reader()));
-    return more.isEmpty()
-        ? words
+                .formatted(transactions.describe(conflict.reader()), key, writer, other, key);
+    List<Integer> otherTransactions = new ArrayList<>(contradiction.transactions());
+    otherTransactions.removeAll(List.of(conflict.writer(), conflict.other(), conflict.reader()));
+    return otherTransactions.isEmpty()
+        ? description
         : Reason.of(
-            words,
+            description,
             ", as these show: ",
-            Reason.join(", ", more.stream().map(transactions::describe).toList()));
+            Reason.join(", ", otherTransactions.stream().map(transactions::describe).toList()));
   }
 
   /**
    * Explains that a read lacks the write of a transaction that it had seen. Ends without a full
    * stop.
    */
-  Reason ofMissed(int read, int seen, String how) {
+  Reason ofMissedWrite(int read, int seenWriter, String howSeen) {
     StepColumns steps = transactions.steps();
     return Reason.of("%s read %s as %s, without the write of %s, %s")
         .formatted(
             transactions.describe(steps.transaction(read)),
             transactions.key(steps.key(read)),
             value(transactions.values().get(steps.value(read))),
-            transactions.describe(seen),
-            how);
+            transactions.describe(seenWriter),
+            howSeen);
   }
 
-  private Reason because(Cycle.Link link, int next, String one, String other) {
+  private Reason explainLink(Cycle.Link link, int next, String one, String other) {
     if (link.kinds() == DependencyGraph.SEEN) {
       StepColumns steps = transactions.steps();
       return Reason.of(
@@ -100,10 +100,10 @@ record AnomalyText(Transactions transactions) {
               value(transactions.values().get(steps.value(link.key()))),
               other);
     }
-    return Reason.of(dependency(link, next, one, other));
+    return Reason.of(explainDependency(link, next, one, other));
   }
 
-  private String dependency(Cycle.Link link, int next, String one, String other) {
+  private String explainDependency(Cycle.Link link, int next, String one, String other) {
     if ((link.kinds() & (DependencyGraph.WW | DependencyGraph.WR | DependencyGraph.RW)) == 0) {
       return (link.kinds() & DependencyGraph.REALTIME) != 0
           ? "%s had completed before %s began".formatted(one, other)
@@ -150,15 +150,16 @@ record AnomalyText(Transactions transactions) {
       String other) {
     if (!transactions.areLists()) {
       return "%s read %s as %s, before %s wrote %s"
-          .formatted(one, key, value(reader.found()), other, value(writer.written().getLast()));
+          .formatted(
+              one, key, value(reader.externalValue()), other, value(writer.written().getLast()));
     }
     Object missing =
         writer.written().stream()
-            .filter(element -> !reader.foundList().contains(element))
+            .filter(element -> !reader.externalList().contains(element))
             .findFirst()
             .orElse(writer.written().getFirst());
     return "%s read %s as %s, without %s, which %s appended"
-        .formatted(one, key, reader.foundList(), missing, other);
+        .formatted(one, key, reader.externalList(), missing, other);
   }
 
   private String ww(

@@ -6,10 +6,9 @@ import minos.check.anomaly.transaction.StepColumns;
 import minos.check.anomaly.transaction.Transactions;
 
 /**
- * Finds the writes that each read must know because they precede it causally. Takes one process
- * after another: of that process, a transaction has seen all transactions up to some last one. So
- * it needs no vector clocks, but for each process a pass from its first transaction to the last
- * read of a key that it wrote.
+ * Finds the writes that causally precede each read. Handles one process at a time: every
+ * transaction has seen a prefix of that process's transactions. This needs no vector clocks, but
+ * one pass for each process, from its first transaction to the last read of a key that it wrote.
  */
 final class CausalPast {
   private static final int NOBODY = -1;
@@ -20,24 +19,27 @@ final class CausalPast {
   private final int[] order;
   private final int[] previous;
 
-  /** The place of each transaction in the order, and for each key that of its last reader. */
-  private final int[] places;
+  /** The position in the order of each transaction, and of each key's last reader. */
+  private final int[] positions;
 
   private final int[] lastReads;
 
-  /** For each transaction, the last one of the current process that it is or has seen. */
-  private final int[] seen;
+  /**
+   * For each transaction, the last transaction of the current process that it has seen, counting
+   * itself.
+   */
+  private final int[] lastSeen;
 
-  /** The same for each version of a list, whose reader sees all that appended to it. */
-  private final int[] seenInList;
+  /** Like {@link #lastSeen}, for each version of a list: its reader sees all its appenders. */
+  private final int[] lastSeenByVersion;
 
-  /** The steps with which the current process writes, by key and then in order. */
+  /** The write steps of the current process, sorted by key and then by step. */
   private long[] writes = {};
 
-  /** For each key, its part of {@link #writes}. */
-  private final int[] from;
+  /** For each key, its range in {@link #writes}. */
+  private final int[] writeStarts;
 
-  private final int[] to;
+  private final int[] writeEnds;
 
   /** Receives a read and a write to its key that precedes it causally. */
   interface Visitor {
@@ -45,8 +47,10 @@ final class CausalPast {
   }
 
   /**
-   * @param order the transactions that happened, each after all that it has seen
-   * @param previous for each transaction, the one before it in its process; negative for the first
+   * Indexes the transactions by their order.
+   *
+   * @param order the committed transactions, each after all transactions that it has seen
+   * @param previous for each transaction, its predecessor in its process; negative for the first
    */
   CausalPast(Transactions transactions, ReadSources reads, int[] order, int[] previous) {
     this.transactions = transactions;
@@ -54,67 +58,69 @@ final class CausalPast {
     this.order = order;
     this.previous = previous;
     steps = transactions.steps();
-    seen = new int[transactions.size()];
-    seenInList = new int[reads.firstVersion(transactions.keys())];
-    from = new int[transactions.keys()];
-    to = new int[transactions.keys()];
-    Arrays.fill(seen, NOBODY);
-    Arrays.fill(seenInList, NOBODY);
-    places = new int[transactions.size()];
+    lastSeen = new int[transactions.size()];
+    lastSeenByVersion = new int[reads.firstVersion(transactions.keys())];
+    writeStarts = new int[transactions.keys()];
+    writeEnds = new int[transactions.keys()];
+    Arrays.fill(lastSeen, NOBODY);
+    Arrays.fill(lastSeenByVersion, NOBODY);
+    positions = new int[transactions.size()];
     lastReads = new int[transactions.keys()];
-    for (int place = 0; place < order.length; place++) {
-      places[order[place]] = place;
-      for (int step = steps.start(order[place]); step < steps.start(order[place] + 1); step++) {
+    for (int position = 0; position < order.length; position++) {
+      positions[order[position]] = position;
+      for (int step = steps.start(order[position]);
+          step < steps.start(order[position] + 1);
+          step++) {
         if (reads.source(step) != ReadSources.NONE) {
-          lastReads[steps.key(step)] = place;
+          lastReads[steps.key(step)] = position;
         }
       }
     }
   }
 
   /**
-   * Visits each read with the last write to its key that it has seen of a process, unless the
-   * source of the read had seen that write, too.
+   * Visits each read together with the last write to its key that it has seen from one process,
+   * unless the source of the read had seen that write, too.
    *
    * @param last the last transaction of the process
    */
-  void ofProcess(int last, Visitor visitor) {
-    index(last);
+  void visitProcess(int last, Visitor visitor) {
+    indexWrites(last);
     int begin = order.length;
     int end = 0;
     for (long write : writes) {
-      begin = Math.min(begin, places[steps.transaction((int) write)]);
+      begin = Math.min(begin, positions[steps.transaction((int) write)]);
       end = Math.max(end, lastReads[(int) (write >>> 32)] + 1);
     }
     int process = transactions.process(last);
-    for (int place = begin; place < end; place++) {
-      int transaction = order[place];
-      int past = past(transaction);
-      seen[transaction] = transactions.process(transaction) == process ? transaction : past;
+    for (int position = begin; position < end; position++) {
+      int transaction = order[position];
+      int past = lastSeenBy(transaction);
+      lastSeen[transaction] = transactions.process(transaction) == process ? transaction : past;
       visit(transaction, past, visitor);
     }
-    for (int place = begin; place < end; place++) {
-      forget(order[place]);
+    for (int position = begin; position < end; position++) {
+      forget(order[position]);
     }
-    Arrays.stream(writes).forEach(write -> to[(int) (write >>> 32)] = 0);
+    Arrays.stream(writes).forEach(write -> writeEnds[(int) (write >>> 32)] = 0);
   }
 
   private void forget(int transaction) {
-    seen[transaction] = NOBODY;
+    lastSeen[transaction] = NOBODY;
     for (int step = steps.start(transaction); step < steps.start(transaction + 1); step++) {
-      if (isReadAppend(step)) {
-        seenInList[reads.version(step)] = NOBODY;
+      if (isObservedAppend(step)) {
+        lastSeenByVersion[reads.version(step)] = NOBODY;
       }
     }
   }
 
-  private boolean isReadAppend(int step) {
+  private boolean isObservedAppend(int step) {
     return transactions.areLists()
         && !steps.reads(step)
         && reads.version(step) != ReadSources.UNREAD;
   }
 
-  private void index(int last) {
+  private void indexWrites(int last) {
     writes =
         IntStream.iterate(last, one -> one >= 0, one -> previous[one])
             .flatMap(one -> IntStream.range(steps.start(one), steps.start(one + 1)))
@@ -124,13 +130,13 @@ final class CausalPast {
             .toArray();
     for (int at = 0; at < writes.length; at++) {
       int key = (int) (writes[at] >>> 32);
-      from[key] = to[key] == 0 ? at : from[key];
-      to[key] = at + 1;
+      writeStarts[key] = writeEnds[key] == 0 ? at : writeStarts[key];
+      writeEnds[key] = at + 1;
     }
   }
 
-  private int past(int transaction) {
-    int past = previous[transaction] < 0 ? NOBODY : seen[previous[transaction]];
+  private int lastSeenBy(int transaction) {
+    int past = previous[transaction] < 0 ? NOBODY : lastSeen[previous[transaction]];
     for (int step = steps.start(transaction); step < steps.start(transaction + 1); step++) {
       past = Math.max(past, seenBySource(step));
     }
@@ -141,26 +147,28 @@ final class CausalPast {
     int source = reads.source(read);
     return source < 0
         ? NOBODY
-        : transactions.areLists() ? seenInList[reads.version(read) - 1] : seen[source];
+        : transactions.areLists() ? lastSeenByVersion[reads.version(read) - 1] : lastSeen[source];
   }
 
   private void visit(int transaction, int past, Visitor visitor) {
     for (int step = steps.start(transaction); step < steps.start(transaction + 1); step++) {
       int key = steps.key(step);
-      if (reads.source(step) != ReadSources.NONE && to[key] > 0 && past > seenBySource(step)) {
+      if (reads.source(step) != ReadSources.NONE
+          && writeEnds[key] > 0
+          && past > seenBySource(step)) {
         int found =
             Arrays.binarySearch(
-                writes, from[key], to[key], (long) key << 32 | steps.start(past + 1));
+                writes, writeStarts[key], writeEnds[key], (long) key << 32 | steps.start(past + 1));
         int at = (found < 0 ? -found - 1 : found) - 1;
-        if (at >= from[key] && steps.transaction((int) writes[at]) > seenBySource(step)) {
+        if (at >= writeStarts[key] && steps.transaction((int) writes[at]) > seenBySource(step)) {
           visitor.visit(step, (int) writes[at]);
         }
-      } else if (isReadAppend(step)) {
+      } else if (isObservedAppend(step)) {
         int version = reads.version(step);
-        seenInList[version] =
+        lastSeenByVersion[version] =
             Math.max(
-                seen[transaction],
-                version == reads.firstVersion(key) ? NOBODY : seenInList[version - 1]);
+                lastSeen[transaction],
+                version == reads.firstVersion(key) ? NOBODY : lastSeenByVersion[version - 1]);
       }
     }
   }

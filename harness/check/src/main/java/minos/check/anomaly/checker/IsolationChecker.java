@@ -34,19 +34,21 @@ import org.jspecify.annotations.Nullable;
  */
 public final class IsolationChecker implements Checker {
   private final Isolation isolation;
-  private final InitialValues beginning;
+  private final InitialValues initialValues;
 
   public IsolationChecker(Isolation isolation) {
     this(isolation, null, NilReads.ABSENT);
   }
 
   /**
+   * Creates a checker for registers with initial values.
+   *
    * @param initial the initial value of each register; null for nil; or a map of values by register
    *     name
    */
   public IsolationChecker(Isolation isolation, @Nullable Object initial, NilReads nilReads) {
     this.isolation = isolation;
-    beginning = new InitialValues(initial, nilReads);
+    initialValues = new InitialValues(initial, nilReads);
   }
 
   @Override
@@ -56,13 +58,13 @@ public final class IsolationChecker implements Checker {
 
   /** Returns a copy of this checker for registers with the given initial value. */
   public IsolationChecker startingWith(Object value) {
-    return new IsolationChecker(isolation, value, beginning.nilReads());
+    return new IsolationChecker(isolation, value, initialValues.nilReads());
   }
 
   /** Checks each database separately, if the keys of the operations name several databases. */
   @Override
   public Verdict check(Columns columns, Budget budget) {
-    BooleanSupplier isOver = budget.startTimer();
+    BooleanSupplier isTimedOut = budget.startTimer();
     Columns.ByKey byKey = columns.byKey();
     List<Verdict> parts = new ArrayList<>();
     for (int key = 0; key < columns.keys(); key++) {
@@ -72,57 +74,64 @@ public final class IsolationChecker implements Checker {
               .map(at -> byKey.events()[at])
               .filter(event -> (event & 1) == 0)
               .map(event -> event >> 1);
-      String which = name == null ? name() : name() + " key " + name;
+      String checkerName = name == null ? name() : name() + " key " + name;
       parts.add(
-          isOver.getAsBoolean()
-              ? Verdict.unknown(which, UniqueValueHistoryChecker.LATE)
-              : judge(which, columns, operations, isOver));
+          isTimedOut.getAsBoolean()
+              ? Verdict.unknown(checkerName, UniqueValueHistoryChecker.TIMEOUT_REASON)
+              : checkDatabase(checkerName, columns, operations, isTimedOut));
     }
     return parts.size() == 1 ? parts.getFirst() : Verdict.of(name(), parts);
   }
 
-  private Verdict judge(
-      String name, Columns columns, IntStream operations, BooleanSupplier isOver) {
+  private Verdict checkDatabase(
+      String name, Columns columns, IntStream operations, BooleanSupplier isTimedOut) {
     try {
-      return judge(name, TransactionParser.parse(columns, operations, beginning, "txn"), isOver);
+      return checkDatabase(
+          name, TransactionParser.parse(columns, operations, initialValues, "txn"), isTimedOut);
     } catch (IllegalArgumentException e) {
       return Verdict.unknown(name, "Not checked: %s.".formatted(e.getMessage()));
     }
   }
 
-  private Verdict judge(String name, Transactions transactions, BooleanSupplier isOver) {
-    if (!transactions.read()) {
+  private Verdict checkDatabase(
+      String name, Transactions transactions, BooleanSupplier isTimedOut) {
+    if (!transactions.hasReads()) {
       return Verdict.unknown(name, "Not checked: no committed transaction reads.");
     }
-    return switch (IsolationResult.of(transactions, isolation, isOver)) {
+    return switch (IsolationResult.of(transactions, isolation, isTimedOut)) {
       case IsolationResult.Valid valid -> Verdict.valid(name);
-      case IsolationResult.Broken broken ->
-          new Invalid(name, transactions, broken.anomalies()).verdict();
+      case IsolationResult.Violated violated ->
+          new Invalid(name, transactions, violated.anomalies()).verdict();
       case IsolationResult.Undecided undecided -> Verdicts.unknown(name, undecided.reason());
     };
   }
 
   /** Explains how a history violates the isolation level. */
-  private record Invalid(String name, Transactions transactions, List<FoundAnomaly> broken) {
+  private record Invalid(String name, Transactions transactions, List<FoundAnomaly> anomalies) {
 
     Verdict verdict() {
-      FoundAnomaly worst = broken.getFirst();
+      FoundAnomaly worst = anomalies.getFirst();
       List<Reason> reasons = new ArrayList<>();
-      broken.forEach(
+      anomalies.forEach(
           found -> reasons.add(Reason.of(found.anomaly().name(), ": ", evidence(found))));
       reasons.add(Reason.of(summary()));
       return new Verdict(
-          Validity.INVALID, name, Reasons.of(reasons), List.of(), Optional.of(shown(worst)));
+          Validity.INVALID,
+          name,
+          Reasons.of(reasons),
+          List.of(),
+          Optional.of(counterexample(worst)));
     }
 
     private static Reason evidence(FoundAnomaly found) {
-      return Reason.of("%s. This %s.").formatted(found.words(), found.anomaly().verdict());
+      return Reason.of("%s. This %s.")
+          .formatted(found.description(), found.anomaly().describeViolatedModels());
     }
 
     private String summary() {
       List<Isolation> violated =
           Isolation.all().stream()
-              .filter(model -> broken.stream().anyMatch(one -> one.anomaly().breaks(model)))
+              .filter(model -> anomalies.stream().anyMatch(one -> one.anomaly().violates(model)))
               .toList();
       String weakest =
           violated.stream()
@@ -132,7 +141,7 @@ public final class IsolationChecker implements Checker {
       return "The history violates " + weakest + " and all stronger models.";
     }
 
-    private Counterexample shown(FoundAnomaly found) {
+    private Counterexample counterexample(FoundAnomaly found) {
       List<Operation> core =
           found.transactions().stream().sorted().map(transactions::operation).toList();
       return new Counterexample(

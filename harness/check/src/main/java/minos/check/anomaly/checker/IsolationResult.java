@@ -11,10 +11,11 @@ import minos.check.proof.Reason;
 public sealed interface IsolationResult {
 
   /** Checks transactions on one database, at least one of which reads. */
-  static IsolationResult of(Transactions transactions, Isolation level, BooleanSupplier isOver) {
+  static IsolationResult of(
+      Transactions transactions, Isolation level, BooleanSupplier isTimedOut) {
     return transactions.hasRepeated()
-        ? RepeatedValueHistoryChecker.check(transactions, level, isOver)
-        : UniqueValueHistoryChecker.of(transactions, level, isOver);
+        ? RepeatedValueHistoryChecker.check(transactions, level, isTimedOut)
+        : UniqueValueHistoryChecker.of(transactions, level, isTimedOut);
   }
 
   /** Every transaction passes the commit test in some order. */
@@ -25,7 +26,7 @@ public sealed interface IsolationResult {
    *
    * @param anomalies the worst first; at least one
    */
-  record Broken(List<FoundAnomaly> anomalies) implements IsolationResult {}
+  record Violated(List<FoundAnomaly> anomalies) implements IsolationResult {}
 
   /**
    * The check could not decide.

@@ -9,14 +9,14 @@ import minos.history.Indices;
 import minos.history.Values;
 
 /**
- * Finds, in columns, from which transaction each read has its value. Each value must have been
- * written to its key only once.
+ * Finds the transaction whose write each read returned, using flat arrays. Each value must have
+ * been written to its key only once.
  */
 final class ReadSources {
   /** The source of a read that found the initial value or an empty list. */
   static final int INITIAL = -1;
 
-  /** The source of a step that is not the first read of what others wrote to a key. */
+  /** The source of every step other than a transaction's first external read of a key. */
   static final int NONE = -2;
 
   /** The version of an append that nobody read. */
@@ -26,22 +26,25 @@ final class ReadSources {
   private final StepColumns steps;
   private final int[] sources;
 
-  /** The appends that were read, key after key, each key in the order of its longest read. */
+  /** The appends that were read, grouped by key, in the order of each key's longest read. */
   private final int[] appends;
 
   /** For each key, where its appends begin. */
   private final int[] starts;
 
-  /** For an append, its index in {@link #appends}; for a read, that of the first one it lacks. */
+  /**
+   * For an append, its index in {@link #appends}; for a read, the index of the first append that it
+   * lacks.
+   */
   private final int[] versions;
 
   /** The transactions that committed, or whose writes were read. */
-  private final BitSet happened = new BitSet();
+  private final BitSet tookEffect = new BitSet();
 
   /** For each value, the step that wrote it to the current key. */
-  private final int[] writes;
+  private final int[] writeByValue;
 
-  private boolean isRegular = true;
+  private boolean isWellFormed = true;
 
   ReadSources(Transactions transactions) {
     this.transactions = transactions;
@@ -50,14 +53,14 @@ final class ReadSources {
     appends = new int[transactions.areLists() ? steps.size() : 0];
     versions = new int[appends.length];
     starts = new int[transactions.keys() + 1];
-    writes = new int[transactions.values().size()];
+    writeByValue = new int[transactions.values().size()];
     Arrays.fill(sources, NONE);
     Arrays.fill(versions, UNREAD);
     IntStream.range(0, transactions.size())
         .filter(transactions::isCommitted)
-        .forEach(happened::set);
+        .forEach(tookEffect::set);
     int[] lengths = transactions.areLists() ? transactions.values().lengths() : new int[0];
-    for (int key = 0; key < transactions.keys() && isRegular; key++) {
+    for (int key = 0; key < transactions.keys() && isWellFormed; key++) {
       findWrites(key, lengths);
       findSources(key, lengths);
     }
@@ -69,7 +72,7 @@ final class ReadSources {
     for (int at = byKey.start(key); at < byKey.start(key + 1); at++) {
       int value = steps.value(byKey.member(at));
       if (!steps.reads(byKey.member(at))) {
-        writes[value] = byKey.member(at);
+        writeByValue[value] = byKey.member(at);
       } else if (transactions.areLists() && lengths[value] > lengths[longest]) {
         longest = value;
       }
@@ -77,9 +80,9 @@ final class ReadSources {
     int next = starts[key];
     for (int element :
         longest == Values.NIL ? new int[0] : transactions.values().elements(longest)) {
-      int append = write(key, element);
-      isRegular &= append != NONE && versions[append] == UNREAD;
-      if (isRegular) {
+      int append = resolveWrite(key, element);
+      isWellFormed &= append != NONE && versions[append] == UNREAD;
+      if (isWellFormed) {
         versions[append] = next;
         appends[next++] = append;
       }
@@ -87,15 +90,18 @@ final class ReadSources {
     starts[key + 1] = next;
   }
 
-  /** The step that wrote a value which was read; {@link #NONE} unless it may have committed. */
-  private int write(int key, int value) {
-    int step = writes[value];
+  /**
+   * Returns the step that wrote a value which was read, and marks its transaction as committed;
+   * {@link #NONE} if there is no such step or it aborted.
+   */
+  private int resolveWrite(int key, int value) {
+    int step = writeByValue[value];
     if (steps.value(step) != value
         || !steps.writes(step, key)
         || transactions.isAborted(steps.transaction(step))) {
       return NONE;
     }
-    happened.set(steps.transaction(step));
+    tookEffect.set(steps.transaction(step));
     return step;
   }
 
@@ -103,36 +109,36 @@ final class ReadSources {
     Indices.Groups byKey = transactions.byKey();
     int initial = transactions.areLists() ? Values.NONE : transactions.initial(key);
     int transaction = NONE;
-    int own = 0;
+    int ownWrites = 0;
     int lastWrite = NONE;
     int firstRead = NONE;
-    for (int at = byKey.start(key); at < byKey.start(key + 1) && isRegular; at++) {
+    for (int at = byKey.start(key); at < byKey.start(key + 1) && isWellFormed; at++) {
       int step = byKey.member(at);
       if (steps.transaction(step) != transaction) {
         transaction = steps.transaction(step);
-        own = 0;
+        ownWrites = 0;
         firstRead = NONE;
       }
       int value = steps.value(step);
       if (!steps.reads(step)) {
-        own++;
+        ownWrites++;
         lastWrite = step;
       } else if (transactions.areLists()) {
-        versions[step] = starts[key] + lengths[value] - own;
-        isRegular =
+        versions[step] = starts[key] + lengths[value] - ownWrites;
+        isWellFormed =
             versions[step] >= starts[key]
-                && (own == 0 || versions[lastWrite] == versions[step] + own - 1)
+                && (ownWrites == 0 || versions[lastWrite] == versions[step] + ownWrites - 1)
                 && (firstRead == NONE || versions[firstRead] == versions[step]);
-        if (isRegular && firstRead == NONE) {
+        if (isWellFormed && firstRead == NONE) {
           firstRead = step;
           sources[step] = versions[step] == starts[key] ? INITIAL : appender(versions[step] - 1);
         }
-      } else if (own > 0 || firstRead != NONE) {
-        isRegular = value == steps.value(own > 0 ? lastWrite : firstRead);
+      } else if (ownWrites > 0 || firstRead != NONE) {
+        isWellFormed = value == steps.value(ownWrites > 0 ? lastWrite : firstRead);
       } else {
         firstRead = step;
-        int write = value == initial ? INITIAL : write(key, value);
-        isRegular = write != NONE;
+        int write = value == initial ? INITIAL : resolveWrite(key, value);
+        isWellFormed = write != NONE;
         sources[step] = write < 0 ? write : steps.transaction(write);
       }
     }
@@ -142,27 +148,33 @@ final class ReadSources {
    * Whether each read has a source that did not abort, and agrees with the earlier steps of its
    * transaction. If not, the other methods must not be used.
    */
-  boolean isRegular() {
-    return isRegular;
+  boolean isWellFormed() {
+    return isWellFormed;
   }
 
-  boolean happened(int transaction) {
-    return happened.get(transaction);
+  boolean tookEffect(int transaction) {
+    return tookEffect.get(transaction);
   }
 
-  /** The transaction that wrote the value, or the last element that others appended. */
+  /**
+   * The transaction that wrote the value read; for a list, the last other transaction that appended
+   * to it.
+   */
   int source(int step) {
     return sources[step];
   }
 
   /**
-   * For an append its number among those that were read; for a read that of the first one it lacks.
+   * For an append, its number among the appends that were read; for a read, the number of the first
+   * append that it lacks.
    */
   int version(int step) {
     return versions[step];
   }
 
-  /** The number of a key's first append; its last one precedes the first one of the next key. */
+  /**
+   * The number of a key's first append; the key's appends end where those of the next key begin.
+   */
   int firstVersion(int key) {
     return starts[key];
   }

@@ -17,18 +17,18 @@ import minos.check.proof.Reason;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Lists the ways to assign reads of repeated values to the writes that they may have seen. Each
- * write of such a value gets its own number, and each read one of these.
+ * Enumerates the ways to assign reads of repeated values to the writes that they may have seen.
+ * Each write of such a value gets a unique number, and each read gets the number of one write.
  */
 final class ReadToWriteAssignments {
   private final Transactions transactions;
-  private final RepeatedValueNumbering writes;
+  private final RepeatedValueNumbering numbering;
   private final List<Slot> slots = new ArrayList<>();
-  private final List<Reading> readings = new ArrayList<>();
+  private final List<RepeatedRead> repeatedReads = new ArrayList<>();
 
   /**
-   * Whether no assignment explains the reads. One that breaks the order of the writes is used then,
-   * so that the checker finds the anomaly.
+   * Whether no assignment explains the reads. In that case an assignment that violates the order of
+   * the writes is used, so that the checker finds the anomaly.
    */
   private boolean isImpossible;
 
@@ -84,31 +84,31 @@ final class ReadToWriteAssignments {
    * @param step its position in the transaction
    * @param slots by position in the list that was read; a register has only one
    */
-  private record Reading(int transaction, int step, Map<Integer, Slot> slots) {
-    boolean isDoubtful() {
+  private record RepeatedRead(int transaction, int step, Map<Integer, Slot> slots) {
+    boolean isAmbiguous() {
       return slots.values().stream().anyMatch(slot -> slot.candidates.size() > 1);
     }
   }
 
   ReadToWriteAssignments(Transactions transactions, Isolation isolation) {
     this.transactions = transactions;
-    writes = new RepeatedValueNumbering(transactions, isolation);
+    numbering = new RepeatedValueNumbering(transactions, isolation);
     if (transactions.areLists()) {
       matchLists(isolation.level() == Isolation.Level.READ_UNCOMMITTED);
     } else {
       transactions.all().forEach(one -> matchRegisters(one, isolation));
     }
-    if (!settle(0)) {
+    if (!assignFrom(0)) {
       isImpossible = true;
-      settle(0);
+      assignFrom(0);
     }
   }
 
-  private Slot slot(List<@Nullable Object> candidates) {
-    return slot(new Slot(candidates, new HashSet<>(), write -> true));
+  private Slot addSlot(List<@Nullable Object> candidates) {
+    return addSlot(new Slot(candidates, new HashSet<>(), write -> true));
   }
 
-  private Slot slot(Slot slot) {
+  private Slot addSlot(Slot slot) {
     slots.add(slot);
     return slot;
   }
@@ -122,13 +122,14 @@ final class ReadToWriteAssignments {
       if (!step.reads() || !transactions.isRepeated(step.key(), step.value())) {
         continue;
       }
-      boolean isOwn = steps.subList(0, at).stream().anyMatch(one -> one.writes(step.key()));
+      boolean followsOwnWrite =
+          steps.subList(0, at).stream().anyMatch(one -> one.writes(step.key()));
       Slot slot =
-          readsOneVersion && !isOwn && earlier.containsKey(step)
+          readsOneVersion && !followsOwnWrite && earlier.containsKey(step)
               ? earlier.get(step)
-              : slot(writes.names(transaction, at));
+              : addSlot(numbering.candidateWrites(transaction, at));
       earlier.putIfAbsent(step, slot);
-      readings.add(new Reading(transaction.number(), at, Map.of(0, slot)));
+      repeatedReads.add(new RepeatedRead(transaction.number(), at, Map.of(0, slot)));
     }
   }
 
@@ -140,9 +141,10 @@ final class ReadToWriteAssignments {
   private record ListRead(int key, List<?> list, boolean isPrefix) {}
 
   /**
-   * @param isDirty whether lists may have aborted elements and need not be prefixes of each other
+   * @param allowsDirtyReads whether lists may have aborted elements and need not be prefixes of
+   *     each other
    */
-  private void matchLists(boolean isDirty) {
+  private void matchLists(boolean allowsDirtyReads) {
     Map<Integer, List<?>> longest = new HashMap<>();
     for (RecordedTransaction transaction : transactions.all()) {
       for (MicroOp step : transaction.steps()) {
@@ -159,18 +161,19 @@ final class ReadToWriteAssignments {
             || step.list().stream().noneMatch(one -> transactions.isRepeated(step.key(), one))) {
           continue;
         }
-        List<?> most = longest.getOrDefault(step.key(), List.of());
-        boolean isPrefix = !isDirty && step.list().equals(most.subList(0, step.list().size()));
-        ListRead read = new ListRead(step.key(), isPrefix ? most : step.list(), isPrefix);
-        Map<Integer, Slot> own =
-            new HashMap<>(slotsByRead.computeIfAbsent(read, one -> slots(one, isDirty)));
-        own.keySet().removeIf(place -> place >= step.list().size());
-        readings.add(new Reading(transaction.number(), at, own));
+        List<?> longestList = longest.getOrDefault(step.key(), List.of());
+        boolean isPrefix =
+            !allowsDirtyReads && step.list().equals(longestList.subList(0, step.list().size()));
+        ListRead read = new ListRead(step.key(), isPrefix ? longestList : step.list(), isPrefix);
+        Map<Integer, Slot> readSlots =
+            new HashMap<>(slotsByRead.computeIfAbsent(read, one -> slots(one, allowsDirtyReads)));
+        readSlots.keySet().removeIf(place -> place >= step.list().size());
+        repeatedReads.add(new RepeatedRead(transaction.number(), at, readSlots));
       }
     }
   }
 
-  private Map<Integer, Slot> slots(ListRead read, boolean isDirty) {
+  private Map<Integer, Slot> slots(ListRead read, boolean allowsDirtyReads) {
     Map<Integer, Slot> all = new HashMap<>();
     Map<Object, Set<@Nullable Object>> taken = new HashMap<>();
     Map<Object, Integer> seen = new HashMap<>();
@@ -179,13 +182,13 @@ final class ReadToWriteAssignments {
       if (!transactions.isRepeated(read.key(), element)) {
         continue;
       }
-      List<@Nullable Object> candidates = writes.names(read.key(), element);
+      List<@Nullable Object> candidates = numbering.candidateWrites(read.key(), element);
       long needed = read.list().stream().filter(element::equals).count();
-      int before = seen.merge(element, 1, Integer::sum) - 1;
-      if (needed > candidates.size() || !(read.isPrefix() || isDirty)) {
+      int earlierOccurrences = seen.merge(element, 1, Integer::sum) - 1;
+      if (needed > candidates.size() || !(read.isPrefix() || allowsDirtyReads)) {
         // This read is an anomaly whichever write it saw, so any one will do.
-        int any = Math.min(before, candidates.size() - 1);
-        all.put(place, slot(candidates.subList(any, any + 1)));
+        int any = Math.min(earlierOccurrences, candidates.size() - 1);
+        all.put(place, addSlot(candidates.subList(any, any + 1)));
         continue;
       }
       int here = place;
@@ -193,11 +196,11 @@ final class ReadToWriteAssignments {
           write ->
               !read.isPrefix()
                   || isImpossible
-                  || writes.follow(
+                  || numbering.mayFollow(
                       read.key(), here == 0 ? null : write(read, all, here - 1), write);
       all.put(
           place,
-          slot(
+          addSlot(
               new Slot(candidates, taken.computeIfAbsent(element, none -> new HashSet<>()), fits)));
     }
     return all;
@@ -212,7 +215,7 @@ final class ReadToWriteAssignments {
    * Chooses a write for each slot from an index on, and changes earlier choices if needed; returns
    * false if no choice is left.
    */
-  private boolean settle(int from) {
+  private boolean assignFrom(int from) {
     int at = from;
     while (at >= 0 && at < slots.size()) {
       if (slots.get(at).next()) {
@@ -227,65 +230,71 @@ final class ReadToWriteAssignments {
 
   /** Advances to the next assignment; returns false if there is none. */
   boolean next() {
-    return !isImpossible && settle(slots.size() - 1);
+    return !isImpossible && assignFrom(slots.size() - 1);
   }
 
   /** Whether there is only one possible assignment. */
-  boolean areCertain() {
-    return readings.stream().noneMatch(Reading::isDoubtful);
+  boolean isUnique() {
+    return repeatedReads.stream().noneMatch(RepeatedRead::isAmbiguous);
   }
 
   /** The transactions under the current assignment: each read returns the value of its write. */
   Transactions current() {
-    List<List<MicroOp>> steps = writes.steps();
-    for (Reading reading : readings) {
-      MicroOp step = transactions.get(reading.transaction()).steps().get(reading.step());
-      steps.get(reading.transaction()).set(reading.step(), step.with(assignedValue(step, reading)));
+    List<List<MicroOp>> steps = numbering.steps();
+    for (RepeatedRead repeatedRead : repeatedReads) {
+      MicroOp step = transactions.get(repeatedRead.transaction()).steps().get(repeatedRead.step());
+      steps
+          .get(repeatedRead.transaction())
+          .set(repeatedRead.step(), step.withValue(assignedValue(step, repeatedRead)));
     }
-    return transactions.with(steps);
+    return transactions.withSteps(steps);
   }
 
-  private @Nullable Object assignedValue(MicroOp step, Reading reading) {
+  private @Nullable Object assignedValue(MicroOp step, RepeatedRead repeatedRead) {
     if (!transactions.areLists()) {
-      return reading.slots().values().iterator().next().write();
+      return repeatedRead.slots().values().iterator().next().write();
     }
     List<@Nullable Object> list = new ArrayList<>(step.list());
-    reading.slots().forEach((place, slot) -> list.set(place, slot.write()));
+    repeatedRead.slots().forEach((place, slot) -> list.set(place, slot.write()));
     return list;
   }
 
   /** The transactions without those reads that may have seen several writes. */
-  Transactions withoutDoubtfulReads() {
-    return without(current(), readings.stream().filter(Reading::isDoubtful).toList());
+  Transactions withoutAmbiguousReads() {
+    return without(current(), repeatedReads.stream().filter(RepeatedRead::isAmbiguous).toList());
   }
 
   /**
    * For each read that may have seen several writes, the transactions without all other reads of
    * that kind.
    */
-  Stream<Transactions> withOneDoubtfulRead() {
-    List<Reading> doubtful = readings.stream().filter(Reading::isDoubtful).toList();
-    return doubtful.stream()
+  Stream<Transactions> withOneAmbiguousRead() {
+    List<RepeatedRead> ambiguous =
+        repeatedReads.stream().filter(RepeatedRead::isAmbiguous).toList();
+    return ambiguous.stream()
         .map(one ->
-            without(transactions, doubtful.stream().filter(two -> !two.equals(one)).toList()));
+            without(transactions, ambiguous.stream().filter(two -> !two.equals(one)).toList()));
   }
 
   /**
-   * @param readings in the order of their transactions and steps
+   * @param repeatedReads in the order of their transactions and steps
    */
-  private static Transactions without(Transactions transactions, List<Reading> readings) {
+  private static Transactions without(Transactions transactions, List<RepeatedRead> repeatedReads) {
     List<List<MicroOp>> steps =
         transactions.all().stream()
             .<List<MicroOp>>map(one -> new ArrayList<>(one.steps()))
             .toList();
-    readings.reversed().forEach(reading -> steps.get(reading.transaction()).remove(reading.step()));
-    return transactions.with(steps);
+    repeatedReads
+        .reversed()
+        .forEach(repeatedRead -> steps.get(repeatedRead.transaction()).remove(repeatedRead.step()));
+    return transactions.withSteps(steps);
   }
 
   /** Explains in one sentence why not everything could be checked. */
   Reason doubt() {
-    Reading reading = readings.stream().filter(Reading::isDoubtful).findFirst().orElseThrow();
-    MicroOp step = transactions.get(reading.transaction()).steps().get(reading.step());
+    RepeatedRead repeatedRead =
+        repeatedReads.stream().filter(RepeatedRead::isAmbiguous).findFirst().orElseThrow();
+    MicroOp step = transactions.get(repeatedRead.transaction()).steps().get(repeatedRead.step());
     Object value =
         transactions.areLists()
             ? step.list().stream()
@@ -293,6 +302,6 @@ final class ReadToWriteAssignments {
                 .findFirst()
                 .orElseThrow()
             : step.value();
-    return writes.doubt(step.key(), value);
+    return numbering.doubt(step.key(), value);
   }
 }

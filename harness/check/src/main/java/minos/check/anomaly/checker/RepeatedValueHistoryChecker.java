@@ -14,7 +14,7 @@ import minos.check.proof.Reason;
  * read saw. First the other reads are checked, then all ways to match such reads with writes, the
  * most likely first, up to a limit.
  */
-record RepeatedValueHistoryChecker(Isolation isolation, BooleanSupplier isOver) {
+record RepeatedValueHistoryChecker(Isolation isolation, BooleanSupplier isTimedOut) {
   /** Limit on transactions to check, summed over all matches. */
   private static final int WORK_MAX = 20_000;
 
@@ -22,76 +22,79 @@ record RepeatedValueHistoryChecker(Isolation isolation, BooleanSupplier isOver) 
    * The maximum number of transactions to check while reads of repeated values are examined one by
    * one.
    */
-  private static final int WORK_ALONE_MAX = 500_000;
+  private static final int SINGLE_READ_WORK_MAX = 500_000;
 
   private static final int TRIES_MIN = 5;
 
   static IsolationResult check(
-      Transactions transactions, Isolation isolation, BooleanSupplier isOver) {
+      Transactions transactions, Isolation isolation, BooleanSupplier isTimedOut) {
     if (isolation.level() == Level.READ_UNCOMMITTED) {
-      // what is more than asked for, but has far fewer ways to match
+      // Read committed is stronger than required, but has far fewer assignments to try.
       Isolation stronger = new Isolation(Level.READ_COMMITTED, isolation.order());
-      if (check(transactions, stronger, isOver) instanceof IsolationResult.Valid valid) {
+      if (check(transactions, stronger, isTimedOut) instanceof IsolationResult.Valid valid) {
         return valid;
       }
     }
-    return new RepeatedValueHistoryChecker(isolation, isOver).check(transactions);
+    return new RepeatedValueHistoryChecker(isolation, isTimedOut).check(transactions);
   }
 
   private IsolationResult check(Transactions transactions) {
-    ReadToWriteAssignments matches = new ReadToWriteAssignments(transactions, isolation);
-    if (matches.areCertain()) {
-      return UniqueValueHistoryChecker.of(matches.current(), isolation, isOver);
+    ReadToWriteAssignments assignments = new ReadToWriteAssignments(transactions, isolation);
+    if (assignments.isUnique()) {
+      return UniqueValueHistoryChecker.of(assignments.current(), isolation, isTimedOut);
     }
-    IsolationResult rest =
-        UniqueValueHistoryChecker.of(matches.withoutDoubtfulReads(), isolation, isOver);
-    if (rest instanceof IsolationResult.Broken) {
-      return rest;
+    IsolationResult unambiguousResult =
+        UniqueValueHistoryChecker.of(assignments.withoutAmbiguousReads(), isolation, isTimedOut);
+    if (unambiguousResult instanceof IsolationResult.Violated) {
+      return unambiguousResult;
     }
-    IsolationResult all = tryAll(matches, transactions.size());
-    if (!(all instanceof IsolationResult.Undecided)) {
-      return all;
+    IsolationResult fullResult = tryAll(assignments, transactions.size());
+    if (!(fullResult instanceof IsolationResult.Undecided)) {
+      return fullResult;
     }
     int work = 0;
-    Iterator<Transactions> alone = matches.withOneDoubtfulRead().iterator();
-    while (alone.hasNext() && work < WORK_ALONE_MAX && !isOver.getAsBoolean()) {
-      Transactions one = alone.next();
-      if (tryAll(new ReadToWriteAssignments(one, isolation), one.size())
-          instanceof IsolationResult.Broken broken) {
-        return broken;
+    Iterator<Transactions> singleReadVariants = assignments.withOneAmbiguousRead().iterator();
+    while (singleReadVariants.hasNext()
+        && work < SINGLE_READ_WORK_MAX
+        && !isTimedOut.getAsBoolean()) {
+      Transactions variant = singleReadVariants.next();
+      if (tryAll(new ReadToWriteAssignments(variant, isolation), variant.size())
+          instanceof IsolationResult.Violated violated) {
+        return violated;
       }
-      work += one.size();
+      work += variant.size();
     }
-    return all;
+    return fullResult;
   }
 
   /** Tries, one after another, the ways to match reads with writes. */
-  private IsolationResult tryAll(ReadToWriteAssignments matches, int size) {
-    IsolationResult first = UniqueValueHistoryChecker.of(matches.current(), isolation, isOver);
+  private IsolationResult tryAll(ReadToWriteAssignments assignments, int size) {
+    IsolationResult first =
+        UniqueValueHistoryChecker.of(assignments.current(), isolation, isTimedOut);
     IsolationResult latest = first;
-    for (int tries = 1; latest instanceof IsolationResult.Broken; tries++) {
-      if (!matches.next()) {
-        return likewise(first);
+    for (int tries = 1; latest instanceof IsolationResult.Violated; tries++) {
+      if (!assignments.next()) {
+        return withAmbiguityNote(first);
       }
-      if (tries >= Math.max(TRIES_MIN, WORK_MAX / size) || isOver.getAsBoolean()) {
-        return new IsolationResult.Undecided(matches.doubt());
+      if (tries >= Math.max(TRIES_MIN, WORK_MAX / size) || isTimedOut.getAsBoolean()) {
+        return new IsolationResult.Undecided(assignments.doubt());
       }
-      latest = UniqueValueHistoryChecker.of(matches.current(), isolation, isOver);
+      latest = UniqueValueHistoryChecker.of(assignments.current(), isolation, isTimedOut);
     }
     return latest;
   }
 
-  private static IsolationResult likewise(IsolationResult outcome) {
-    if (!(outcome instanceof IsolationResult.Broken broken)) {
+  private static IsolationResult withAmbiguityNote(IsolationResult outcome) {
+    if (!(outcome instanceof IsolationResult.Violated violated)) {
       return outcome;
     }
-    String more =
+    String note =
         "; some values were written several times: if a read saw another of these writes, there is"
             + " another anomaly instead";
     List<FoundAnomaly> all =
-        broken.anomalies().stream()
-            .map(found -> found.withWords(Reason.of(found.words(), more)))
+        violated.anomalies().stream()
+            .map(found -> found.withDescription(Reason.of(found.description(), note)))
             .toList();
-    return new IsolationResult.Broken(all);
+    return new IsolationResult.Violated(all);
   }
 }

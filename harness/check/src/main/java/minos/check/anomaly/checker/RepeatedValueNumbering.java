@@ -28,15 +28,17 @@ final class RepeatedValueNumbering {
   private final List<Map<@Nullable Object, List<Source>>> sources = new ArrayList<>();
 
   private final List<List<MicroOp>> steps = new ArrayList<>();
-  private int names;
+  private int nextNumber;
 
   /** The same transactions with numbered writes. */
-  private final Transactions named;
+  private final Transactions numbered;
 
   /**
-   * @param last whether the transaction did not write the key again
+   * One write of a repeated value.
+   *
+   * @param last whether it is the transaction's last write to the key
    */
-  private record Source(NumberedValue name, RecordedTransaction writer, boolean last) {}
+  private record Source(NumberedValue numberedValue, RecordedTransaction writer, boolean last) {}
 
   RepeatedValueNumbering(Transactions transactions, Isolation isolation) {
     this.transactions = transactions;
@@ -44,26 +46,27 @@ final class RepeatedValueNumbering {
     for (int key = 0; key < transactions.keys(); key++) {
       sources.add(new HashMap<>());
     }
-    transactions.all().forEach(this::name);
-    named = transactions.with(steps);
+    transactions.all().forEach(this::numberWrites);
+    numbered = transactions.withSteps(steps);
   }
 
-  private void name(RecordedTransaction transaction) {
-    List<MicroOp> named = new ArrayList<>(transaction.steps());
-    for (int at = 0; at < named.size(); at++) {
-      MicroOp step = named.get(at);
+  private void numberWrites(RecordedTransaction transaction) {
+    List<MicroOp> numbered = new ArrayList<>(transaction.steps());
+    for (int at = 0; at < numbered.size(); at++) {
+      MicroOp step = numbered.get(at);
       if (!step.reads() && transactions.isRepeated(step.key(), step.value())) {
-        NumberedValue name = new NumberedValue(step.value(), names++);
+        NumberedValue name = new NumberedValue(step.value(), nextNumber++);
         boolean last =
-            named.subList(at + 1, named.size()).stream().noneMatch(one -> one.writes(step.key()));
+            numbered.subList(at + 1, numbered.size()).stream()
+                .noneMatch(one -> one.writes(step.key()));
         sources
             .get(step.key())
             .computeIfAbsent(step.value(), none -> new ArrayList<>())
             .add(new Source(name, transaction, last));
-        named.set(at, step.with(name));
+        numbered.set(at, step.withValue(name));
       }
     }
-    steps.add(named);
+    steps.add(numbered);
   }
 
   /** Copies all transactions with numbers for the written values; reads are unchanged. */
@@ -72,11 +75,11 @@ final class RepeatedValueNumbering {
   }
 
   /** The writes that an element of a list may come from, in the order of their commits. */
-  List<@Nullable Object> names(int key, Object element) {
+  List<@Nullable Object> candidateWrites(int key, Object element) {
     List<Source> all = sources.get(key).getOrDefault(element, List.of());
     return all.stream()
         .sorted(Comparator.comparingInt(source -> source.writer().completed()))
-        .<@Nullable Object>map(Source::name)
+        .<@Nullable Object>map(Source::numberedValue)
         .toList();
   }
 
@@ -86,61 +89,62 @@ final class RepeatedValueNumbering {
    *
    * @param before null at the beginning
    */
-  boolean follow(int key, @Nullable Object before, @Nullable Object element) {
-    Write write = named.writer(key, element).orElseThrow();
-    Optional<Write> previous = before == null ? Optional.empty() : named.writer(key, before);
+  boolean mayFollow(int key, @Nullable Object before, @Nullable Object element) {
+    Write write = numbered.writer(key, element).orElseThrow();
+    Optional<Write> previous = before == null ? Optional.empty() : numbered.writer(key, before);
     if (previous.isEmpty() || previous.get().last()) {
-      return write.place() == 0;
+      return write.index() == 0;
     }
     return write.transaction() == previous.get().transaction()
-        && write.place() == previous.get().place() + 1;
+        && write.index() == previous.get().index() + 1;
   }
 
   /**
-   * The writes that a read of a register may have seen, the most likely first; if none is possible,
-   * a wrong one. The plain value stands for the initial value.
+   * The writes that a read of a register may have seen, the most likely first; if there is none,
+   * one impossible write. An unnumbered value represents the initial value.
    */
-  List<@Nullable Object> names(RecordedTransaction reader, int at) {
+  List<@Nullable Object> candidateWrites(RecordedTransaction reader, int at) {
     MicroOp read = reader.steps().get(at);
     List<Source> all = sources.get(read.key()).getOrDefault(read.value(), List.of());
-    boolean wasFirst = transactions.isInitial(read.key(), read.value());
-    Object any = wasFirst || all.isEmpty() ? read.value() : all.getFirst().name();
+    boolean isInitial = transactions.isInitial(read.key(), read.value());
+    Object fallback = isInitial || all.isEmpty() ? read.value() : all.getFirst().numberedValue();
     if (isolation.level() == Level.READ_UNCOMMITTED) {
-      return singletonList(any);
+      return singletonList(fallback);
     }
-    List<@Nullable Object> own =
+    List<@Nullable Object> ownWrites =
         steps.get(reader.number()).subList(0, at).stream()
             .filter(step -> step.writes(read.key()))
             .<@Nullable Object>map(MicroOp::value)
             .toList();
     boolean isCursor =
         isolation.level() == Level.CURSOR_STABILITY
-            && own.isEmpty()
+            && ownWrites.isEmpty()
             && reader.steps().stream().anyMatch(step -> step.writes(read.key()));
     if (isolation.level().readsAnyVersion() && !isCursor) {
-      for (Object name : own) {
-        if (name instanceof NumberedValue named && Objects.equals(named.value(), read.value())) {
+      for (Object name : ownWrites) {
+        if (name instanceof NumberedValue numbered
+            && Objects.equals(numbered.value(), read.value())) {
           return singletonList(name);
         }
       }
-      if (wasFirst) {
+      if (isInitial) {
         return singletonList(read.value());
       }
-    } else if (!own.isEmpty()) {
+    } else if (!ownWrites.isEmpty()) {
       boolean isLast =
-          own.getLast() instanceof NumberedValue named
-              && Objects.equals(named.value(), read.value());
-      return singletonList(isLast ? own.getLast() : any);
+          ownWrites.getLast() instanceof NumberedValue numbered
+              && Objects.equals(numbered.value(), read.value());
+      return singletonList(isLast ? ownWrites.getLast() : fallback);
     }
     List<@Nullable Object> possible = new ArrayList<>();
     all.stream()
         .filter(source -> source.last() && isPossible(source.writer(), reader))
         .sorted(Comparator.comparingInt(source -> age(source.writer(), reader)))
-        .forEach(source -> possible.add(source.name()));
-    if (wasFirst) {
+        .forEach(source -> possible.add(source.numberedValue()));
+    if (isInitial) {
       possible.add(read.value());
     }
-    return possible.isEmpty() ? singletonList(any) : possible;
+    return possible.isEmpty() ? singletonList(fallback) : possible;
   }
 
   private boolean isPossible(RecordedTransaction writer, RecordedTransaction reader) {
@@ -162,16 +166,17 @@ final class RepeatedValueNumbering {
     List<Source> all = sources.get(key).getOrDefault(value, List.of());
     Reason by =
         all.size() == 1
-            ? Reason.of("was the initial value and was written again by ", where(all.getFirst()))
+            ? Reason.of(
+                "was the initial value and was written again by ", describeWriter(all.getFirst()))
             : Reason.of("was written twice, by %s and by %s")
-                .formatted(where(all.get(0)), where(all.get(1)));
+                .formatted(describeWriter(all.get(0)), describeWriter(all.get(1)));
     return Reason.of(
             "Not everything could be checked: %s of key %s %s, so it is unknown which write a read"
                 + " saw. Write each value only once.")
         .formatted(value == null ? "nil" : value, transactions.key(key), by);
   }
 
-  private Reason where(Source source) {
+  private Reason describeWriter(Source source) {
     return transactions.describe(source.writer().number());
   }
 }

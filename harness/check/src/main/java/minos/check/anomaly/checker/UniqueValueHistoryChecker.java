@@ -34,37 +34,37 @@ import minos.check.anomaly.transaction.Transactions;
  * searches for an order of all transactions in which each passes the commit test of the level.
  */
 final class UniqueValueHistoryChecker {
-  static final String LATE = "The check ran out of time; raise --check-budget.";
+  static final String TIMEOUT_REASON = "The check ran out of time; raise --check-budget.";
 
   private static final int CYCLES_MAX = 50;
-  private static final String UNCONFIRMED =
+  private static final String UNCONFIRMED_ORDER_REASON =
       "An order of all transactions was found, but some fail the commit test in it. This is a bug"
           + " in Minos: please report it with the history.";
 
   private final Transactions transactions;
   private final Isolation isolation;
-  private final BooleanSupplier isOver;
+  private final BooleanSupplier isTimedOut;
   private final DependencyFinder.Result dependencies;
 
   private UniqueValueHistoryChecker(
-      Transactions transactions, Isolation isolation, BooleanSupplier isOver) {
+      Transactions transactions, Isolation isolation, BooleanSupplier isTimedOut) {
     this.transactions = transactions;
     this.isolation = isolation;
-    this.isOver = isOver;
+    this.isTimedOut = isTimedOut;
     dependencies = DependencyFinder.of(transactions, isolation);
   }
 
   static IsolationResult of(
-      Transactions transactions, Isolation isolation, BooleanSupplier isOver) {
+      Transactions transactions, Isolation isolation, BooleanSupplier isTimedOut) {
     if (isStrictlySerializable(transactions, isolation)) {
       return new IsolationResult.Valid();
     }
     Optional<IsolationResult> byVisibility =
         isolation.level().isOfVisibility()
-            ? VisibilityCheck.of(transactions, isolation, isOver)
+            ? VisibilityCheck.of(transactions, isolation, isTimedOut)
             : Optional.empty();
     return byVisibility.orElseGet(
-        () -> new UniqueValueHistoryChecker(transactions, isolation, isOver).check());
+        () -> new UniqueValueHistoryChecker(transactions, isolation, isTimedOut).check());
   }
 
   /** Whether an order in real time is found easily, as in most histories of ordinary databases. */
@@ -77,47 +77,48 @@ final class UniqueValueHistoryChecker {
     Arrays.stream(order.get()).forEach(placed::set);
     boolean needsSnapshots = isolation.level().hasSnapshots();
     int[] events = needsSnapshots ? CommitOrder.withSnapshots(order.get()) : order.get();
-    return new CommitOrderCheck(transactions, isolation, placed::get).pass(events);
+    return new CommitOrderCheck(transactions, isolation, placed::get).replay(events);
   }
 
   private IsolationResult check() {
-    List<FoundAnomaly> found = new ArrayList<>(dependencies.found());
+    List<FoundAnomaly> anomalies = new ArrayList<>(dependencies.anomalies());
     boolean isCyclic =
         !StronglyConnectedComponents.of(FilteredDependencyGraph.of(dependencies.graph(), isolation))
             .cyclic()
             .isEmpty();
     if (isCyclic) {
-      found.addAll(cycles());
+      anomalies.addAll(cycles());
     }
-    found.removeIf(one -> !one.anomaly().breaks(isolation));
-    if (!found.isEmpty()) {
-      found.sort(Comparator.comparing(one -> one.anomaly().kind()));
-      return new IsolationResult.Broken(found);
+    anomalies.removeIf(one -> !one.anomaly().violates(isolation));
+    if (!anomalies.isEmpty()) {
+      anomalies.sort(Comparator.comparing(one -> one.anomaly().kind()));
+      return new IsolationResult.Violated(anomalies);
     }
-    if (isCyclic || isOver.getAsBoolean()) {
-      return new IsolationResult.Undecided(LATE);
+    if (isCyclic || isTimedOut.getAsBoolean()) {
+      return new IsolationResult.Undecided(TIMEOUT_REASON);
     }
-    Optional<int[]> easy = CommitOrder.ofStronger(transactions, isolation, dependencies, isOver);
-    if (easy.isPresent() && passes(easy.get())) {
+    Optional<int[]> strongerOrder =
+        CommitOrder.searchStronger(transactions, isolation, dependencies, isTimedOut);
+    if (strongerOrder.isPresent() && passesCommitTest(strongerOrder.get())) {
       return new IsolationResult.Valid();
     }
     CommitOrder order = search(isolation);
     if (order.contradiction() != null) {
-      return new IsolationResult.Broken(impossible(order.contradiction()));
+      return new IsolationResult.Violated(noOrderAnomalies(order.contradiction()));
     }
     if (order.events() == null) {
-      return new IsolationResult.Undecided(LATE);
+      return new IsolationResult.Undecided(TIMEOUT_REASON);
     }
-    return passes(order.events())
+    return passesCommitTest(order.events())
         ? new IsolationResult.Valid()
-        : new IsolationResult.Undecided(UNCONFIRMED);
+        : new IsolationResult.Undecided(UNCONFIRMED_ORDER_REASON);
   }
 
   /** Finds cycles of dependencies, those with the fewest kinds of dependencies first. */
   private List<FoundAnomaly> cycles() {
-    AnomalyText prose = new AnomalyText(transactions);
-    DependencyGraph graph = partWithCycles();
-    List<FoundAnomaly> found = new ArrayList<>();
+    AnomalyText anomalyText = new AnomalyText(transactions);
+    DependencyGraph graph = cyclicSubgraph();
+    List<FoundAnomaly> anomalies = new ArrayList<>();
     Map<Set<Integer>, List<AnomalyType>> known = new HashMap<>();
     for (Order order : Order.values()) {
       if (order.compareTo(isolation.order()) > 0) {
@@ -125,16 +126,18 @@ final class UniqueValueHistoryChecker {
       }
       Function<Level, FilteredDependencyGraph> view =
           level -> FilteredDependencyGraph.of(graph, new Isolation(level, order));
-      Level own = ownKind().isPresent() ? isolation.level() : Level.SNAPSHOT_ISOLATION;
+      Level rwLevel =
+          levelSpecificKind().isPresent() ? isolation.level() : Level.SNAPSHOT_ISOLATION;
       List<CycleSearch> searches =
           List.of(
               new CycleSearch(view.apply(Level.READ_UNCOMMITTED), DependencyGraph.WW),
               new CycleSearch(view.apply(Level.READ_COMMITTED), DependencyGraph.WR),
-              new CycleSearch(view.apply(own), DependencyGraph.RW),
+              new CycleSearch(view.apply(rwLevel), DependencyGraph.RW),
               new CycleSearch(view.apply(Level.SERIALIZABLE), DependencyGraph.RW));
-      for (CycleSearch search : ownKind().isPresent() ? searches.subList(0, 3) : searches) {
-        if (isOver.getAsBoolean()) {
-          return found;
+      for (CycleSearch search :
+          levelSpecificKind().isPresent() ? searches.subList(0, 3) : searches) {
+        if (isTimedOut.getAsBoolean()) {
+          return anomalies;
         }
         for (Cycle cycle : search.cycles(CYCLES_MAX)) {
           AnomalyType anomaly = anomaly(cycle);
@@ -142,18 +145,21 @@ final class UniqueValueHistoryChecker {
               known.computeIfAbsent(Set.copyOf(cycle.transactions()), none -> new ArrayList<>());
           if (before.stream().noneMatch(worse -> worse.covers(anomaly))) {
             before.add(anomaly);
-            found.add(
+            anomalies.add(
                 new FoundAnomaly(
-                    anomaly, cycle.transactions(), unexplained(cycle), prose.of(cycle)));
+                    anomaly, cycle.transactions(), unexplained(cycle), anomalyText.of(cycle)));
           }
         }
       }
     }
-    return found;
+    return anomalies;
   }
 
-  /** The name for cycles with overwritten reads, at levels that forbid only some of Adya's. */
-  private Optional<AnomalyType.Kind> ownKind() {
+  /**
+   * The anomaly for cycles with anti-dependencies, at levels that forbid only some of Adya's
+   * cycles.
+   */
+  private Optional<AnomalyType.Kind> levelSpecificKind() {
     return switch (isolation.level()) {
       case CURSOR_STABILITY -> Optional.of(AnomalyType.Kind.G_CURSOR);
       case PREFIX -> Optional.of(AnomalyType.Kind.G_PREFIX);
@@ -169,21 +175,21 @@ final class UniqueValueHistoryChecker {
   }
 
   private AnomalyType anomaly(Cycle cycle) {
-    return ownKind()
+    return levelSpecificKind()
         .filter(kind -> cycle.links().stream().anyMatch(Cycle.Link::isRw))
         .map(kind -> new AnomalyType(kind, cycle.anomaly().order()))
         .orElseGet(cycle::anomaly);
   }
 
-  /** The nodes that are in any cycle, which are few. */
-  private DependencyGraph partWithCycles() {
+  /** The small subgraph of the nodes that are in any cycle. */
+  private DependencyGraph cyclicSubgraph() {
     DependencyGraph graph = dependencies.graph();
     int kinds = DependencyGraph.DATA | FilteredDependencyGraph.kinds(isolation.order());
     BitSet nodes = new BitSet(graph.nodes());
     StronglyConnectedComponents.of(new FilteredDependencyGraph(graph, kinds, false))
         .cyclic()
         .forEach(component -> Arrays.stream(component).forEach(nodes::set));
-    return graph.part(nodes);
+    return graph.subgraph(nodes);
   }
 
   /**
@@ -206,34 +212,35 @@ final class UniqueValueHistoryChecker {
         level.order() == isolation.order()
             ? dependencies
             : DependencyFinder.of(transactions, level);
-    return CommitOrder.search(transactions, level, known, Integer.MAX_VALUE, isOver);
+    return CommitOrder.search(transactions, level, known, Integer.MAX_VALUE, isTimedOut);
   }
 
-  private boolean passes(int[] events) {
-    return new CommitOrderCheck(transactions, isolation, dependencies.seen()::contains)
-        .pass(events);
+  private boolean passesCommitTest(int[] events) {
+    return new CommitOrderCheck(transactions, isolation, dependencies.observedWriters()::contains)
+        .replay(events);
   }
 
   /**
    * Returns an anomaly for each of the weakest models that no order of the transactions satisfies.
    */
-  private List<FoundAnomaly> impossible(OrderSearch.Contradiction why) {
-    List<FoundAnomaly> found = new ArrayList<>();
+  private List<FoundAnomaly> noOrderAnomalies(OrderSearch.Contradiction contradiction) {
+    List<FoundAnomaly> anomalies = new ArrayList<>();
     for (Isolation weaker : Isolation.all()) {
       boolean isSearched =
           weaker.level() == Level.SNAPSHOT_ISOLATION || weaker.level() == Level.SERIALIZABLE;
       if (isSearched && !weaker.equals(isolation) && isolation.isAtLeast(weaker)) {
-        OrderSearch.Contradiction same = search(weaker).contradiction();
-        if (same != null) {
-          add(found, weaker, same);
+        OrderSearch.Contradiction weakerContradiction = search(weaker).contradiction();
+        if (weakerContradiction != null) {
+          addUnlessCovered(anomalies, weaker, weakerContradiction);
         }
       }
     }
-    add(found, isolation, why);
-    return found;
+    addUnlessCovered(anomalies, isolation, contradiction);
+    return anomalies;
   }
 
-  private void add(List<FoundAnomaly> found, Isolation level, OrderSearch.Contradiction why) {
+  private void addUnlessCovered(
+      List<FoundAnomaly> anomalies, Isolation level, OrderSearch.Contradiction contradiction) {
     AnomalyType.Kind kind =
         switch (level.level()) {
           case CURSOR_STABILITY -> AnomalyType.Kind.NO_CURSOR_ORDER;
@@ -248,13 +255,13 @@ final class UniqueValueHistoryChecker {
               AnomalyType.Kind.NO_SERIAL_ORDER;
         };
     AnomalyType anomaly = new AnomalyType(kind, level.order());
-    if (found.stream().noneMatch(worse -> worse.anomaly().covers(anomaly))) {
-      found.add(
+    if (anomalies.stream().noneMatch(worse -> worse.anomaly().covers(anomaly))) {
+      anomalies.add(
           new FoundAnomaly(
               anomaly,
-              why.transactions(),
-              unexplained(why.misfit()),
-              new AnomalyText(transactions).of(why)));
+              contradiction.transactions(),
+              unexplained(contradiction.conflict()),
+              new AnomalyText(transactions).of(contradiction)));
     }
   }
 }

@@ -27,9 +27,10 @@ import minos.history.DenseNumbering;
 
 /**
  * Checks read atomic and causal consistency, which need no search (Biswas and Enea, "On the
- * complexity of checking transactional consistency", 2019). The reads show which transactions each
- * one has seen. If it has seen a write to a key but read another one, the write that it has seen
- * must have committed first; the history is valid if all that fits one order.
+ * complexity of checking transactional consistency", 2019). The reads show which transactions are
+ * visible to each transaction. If write A to a key is visible but the transaction read write B,
+ * then A must have committed before B. The history is valid if one order satisfies all these
+ * constraints.
  */
 final class VisibilityCheck {
   private static final int NOBODY = -1;
@@ -45,8 +46,10 @@ final class VisibilityCheck {
 
   private final Map<Integer, Integer> lastOfProcess = new TreeMap<>();
 
-  /** A read that lacks a write which no order can put before its source, and that write. */
-  private int missingRead = NOBODY;
+  /**
+   * A read that misses a visible write, where no order can put that write before the read's source.
+   */
+  private int staleRead = NOBODY;
 
   private int missedWrite;
   private boolean hasNewEdges;
@@ -63,27 +66,27 @@ final class VisibilityCheck {
 
   /**
    * Returns the result; empty if the history violates read committed or a transaction contradicts
-   * itself, which the dependencies explain.
+   * itself, since the dependency check explains those cases.
    */
   static Optional<IsolationResult> of(
-      Transactions transactions, Isolation isolation, BooleanSupplier isOver) {
+      Transactions transactions, Isolation isolation, BooleanSupplier isTimedOut) {
     if (!Isolation.all().contains(isolation)) {
       return Optional.of(
           new IsolationResult.Undecided(
               "Not checked: Minos has no check for this level with this order."));
     }
     ReadSources reads = new ReadSources(transactions);
-    if (!reads.isRegular()) {
+    if (!reads.isWellFormed()) {
       return Optional.empty();
     }
     VisibilityCheck check = new VisibilityCheck(transactions, isolation, reads);
-    return check.committedOrder().map(order -> check.check(order, isOver));
+    return check.readCommittedOrder().map(order -> check.check(order, isTimedOut));
   }
 
   /** An order of commits that satisfies read committed. */
-  private Optional<int[]> committedOrder() {
+  private Optional<int[]> readCommittedOrder() {
     for (int transaction = 0; transaction < transactions.size(); transaction++) {
-      if (reads.happened(transaction)) {
+      if (reads.tookEffect(transaction)) {
         addDependencies(transaction);
       }
     }
@@ -91,13 +94,14 @@ final class VisibilityCheck {
     if (!StronglyConnectedComponents.of(view).cyclic().isEmpty()) {
       return Optional.empty();
     }
-    int[] wish = IntStream.range(0, transactions.size()).map(transactions::completed).toArray();
+    int[] priorities =
+        IntStream.range(0, transactions.size()).map(transactions::completed).toArray();
     int[] order =
-        Arrays.stream(new InitialTopologicalOrder(view, wish).states())
-            .filter(reads::happened)
+        Arrays.stream(new InitialTopologicalOrder(view, priorities).states())
+            .filter(reads::tookEffect)
             .toArray();
     Isolation committed = new Isolation(Isolation.Level.READ_COMMITTED, isolation.order());
-    return new CommitOrderCheck(transactions, committed, reads::happened).pass(order)
+    return new CommitOrderCheck(transactions, committed, reads::tookEffect).replay(order)
         ? Optional.of(order)
         : Optional.empty();
   }
@@ -114,34 +118,34 @@ final class VisibilityCheck {
             : lastOfProcess.put(transactions.process(transaction), transaction);
     if (before != null) {
       previous[transaction] = before;
-      graph.edge(before, transaction, DependencyGraph.PROCESS, 0);
+      graph.addEdge(before, transaction, DependencyGraph.PROCESS, 0);
     }
     for (int step = steps.start(transaction); step < steps.start(transaction + 1); step++) {
       int key = steps.key(step);
       if (reads.source(step) >= 0) {
-        graph.edge(reads.source(step), transaction, DependencyGraph.WR, key);
+        graph.addEdge(reads.source(step), transaction, DependencyGraph.WR, key);
       } else if (transactions.areLists() && !steps.reads(step)) {
         int version = Math.min(reads.version(step), reads.firstVersion(key + 1));
         if (version > reads.firstVersion(key)) {
-          graph.edge(reads.appender(version - 1), transaction, DependencyGraph.WW, key);
+          graph.addEdge(reads.appender(version - 1), transaction, DependencyGraph.WW, key);
         }
       }
     }
   }
 
   /**
-   * Adds what each transaction has seen, the least first, so that a violation gets its weakest
-   * name.
+   * Applies the visibility rules, the weakest first, so that a violation is named after the weakest
+   * rule.
    */
-  private IsolationResult check(int[] order, BooleanSupplier isOver) {
-    seeSources(order);
+  private IsolationResult check(int[] order, BooleanSupplier isTimedOut) {
+    markSourcesVisible(order);
     Optional<FoundAnomaly> found =
         violation(
             AnomalyType.Kind.FRACTURED_READ,
             Isolation.Order.NONE,
             "of which it read another write");
     if (found.isEmpty() && isolation.order() == Isolation.Order.SESSION) {
-      seeOwnProcess(order);
+      markSessionVisible(order);
       found =
           violation(
               AnomalyType.Kind.FRACTURED_READ,
@@ -151,10 +155,10 @@ final class VisibilityCheck {
     if (found.isEmpty() && isolation.level() == Isolation.Level.CAUSAL) {
       CausalPast past = new CausalPast(transactions, reads, order, previous);
       for (int last : lastOfProcess.values()) {
-        if (isOver.getAsBoolean() && missingRead == NOBODY) {
-          return new IsolationResult.Undecided(UniqueValueHistoryChecker.LATE);
+        if (isTimedOut.getAsBoolean() && staleRead == NOBODY) {
+          return new IsolationResult.Undecided(UniqueValueHistoryChecker.TIMEOUT_REASON);
         }
-        past.ofProcess(last, this::see);
+        past.visitProcess(last, this::markVisible);
       }
       found =
           violation(
@@ -163,15 +167,15 @@ final class VisibilityCheck {
               "which it had seen through others");
     }
     return found.isPresent()
-        ? new IsolationResult.Broken(List.of(found.get()))
+        ? new IsolationResult.Violated(List.of(found.get()))
         : new IsolationResult.Valid();
   }
 
-  /** A transaction has seen those whose writes it read. */
-  private void seeSources(int[] order) {
-    int[] readOf = new int[transactions.keys()];
+  /** Applies the rule that a transaction sees every transaction that it read from. */
+  private void markSourcesVisible(int[] order) {
+    int[] readByKey = new int[transactions.keys()];
     int[] seenBy = new int[transactions.size()];
-    Arrays.fill(readOf, NOBODY);
+    Arrays.fill(readByKey, NOBODY);
     Arrays.fill(seenBy, NOBODY);
     for (int reader : order) {
       int first = steps.start(reader);
@@ -179,40 +183,40 @@ final class VisibilityCheck {
       int keys = 0;
       for (int step = first; step < end; step++) {
         if (reads.source(step) != ReadSources.NONE) {
-          readOf[steps.key(step)] = step;
+          readByKey[steps.key(step)] = step;
           keys++;
         }
       }
       // Read committed has covered a transaction that reads one key only.
       for (int step = first; step < end && keys > 1; step++) {
         if (reads.source(step) >= 0 && !transactions.areLists()) {
-          seeWrites(reads.source(step), reader, readOf, seenBy);
+          markWritesVisible(reads.source(step), reader, readByKey, seenBy);
         } else if (reads.source(step) >= 0) {
           for (int version = reads.firstVersion(steps.key(step));
               version < reads.version(step);
               version++) {
-            seeWrites(reads.appender(version), reader, readOf, seenBy);
+            markWritesVisible(reads.appender(version), reader, readByKey, seenBy);
           }
         }
       }
     }
   }
 
-  private void seeWrites(int writer, int reader, int[] readOf, int[] seenBy) {
+  private void markWritesVisible(int writer, int reader, int[] readByKey, int[] seenBy) {
     if (seenBy[writer] == reader) {
       return;
     }
     seenBy[writer] = reader;
     for (int step = steps.start(writer); step < steps.start(writer + 1); step++) {
-      int read = steps.reads(step) ? NOBODY : readOf[steps.key(step)];
+      int read = steps.reads(step) ? NOBODY : readByKey[steps.key(step)];
       if (read != NOBODY && steps.transaction(read) == reader) {
-        see(read, step);
+        markVisible(read, step);
       }
     }
   }
 
-  /** A transaction has seen those before it in its process. */
-  private void seeOwnProcess(int[] order) {
+  /** Applies the rule that a transaction sees the earlier transactions of its process. */
+  private void markSessionVisible(int[] order) {
     DenseNumbering written = new DenseNumbering();
     int[] lastWrite = new int[steps.size()];
     for (int transaction : order) {
@@ -224,7 +228,7 @@ final class VisibilityCheck {
                 ? NOBODY
                 : written.find(process | steps.key(step));
         if (known >= 0) {
-          see(step, lastWrite[known]);
+          markVisible(step, lastWrite[known]);
         }
       }
       for (int step = steps.start(transaction); step < end; step++) {
@@ -236,29 +240,29 @@ final class VisibilityCheck {
   }
 
   /** Notes that the transaction of a read has seen a write to the same key. */
-  private void see(int read, int write) {
+  private void markVisible(int read, int write) {
     int source = reads.source(read);
     boolean isMissed =
         transactions.areLists()
             ? reads.version(write) >= reads.version(read)
             : source == ReadSources.INITIAL;
-    if (isMissed && missingRead == NOBODY) {
-      missingRead = read;
+    if (isMissed && staleRead == NOBODY) {
+      staleRead = read;
       missedWrite = write;
     } else if (!isMissed && !transactions.areLists() && steps.transaction(write) != source) {
-      graph.edge(steps.transaction(write), source, DependencyGraph.SEEN, read);
+      graph.addEdge(steps.transaction(write), source, DependencyGraph.SEEN, read);
       hasNewEdges = true;
     }
   }
 
   /**
-   * @param how words for the way in which a transaction has seen the write that it misses
+   * @param howSeen a phrase that says why the missed write is visible to the reader
    */
   private Optional<FoundAnomaly> violation(
-      AnomalyType.Kind kind, Isolation.Order order, String how) {
+      AnomalyType.Kind kind, Isolation.Order order, String howSeen) {
     AnomalyText text = new AnomalyText(transactions);
-    if (missingRead != NOBODY) {
-      int reader = steps.transaction(missingRead);
+    if (staleRead != NOBODY) {
+      int reader = steps.transaction(staleRead);
       int writer = steps.transaction(missedWrite);
       List<Integer> involved =
           Stream.concat(path(writer, reader).stream(), Stream.of(writer, reader))
@@ -269,7 +273,7 @@ final class VisibilityCheck {
               new AnomalyType(kind, order),
               involved,
               reader,
-              text.ofMissed(missingRead, writer, how)));
+              text.ofMissedWrite(staleRead, writer, howSeen)));
     }
     List<Cycle> cycles =
         hasNewEdges ? new CycleSearch(view(), DependencyGraph.RW).cycles(1) : List.of();
@@ -291,7 +295,10 @@ final class VisibilityCheck {
         });
   }
 
-  /** The fewest transactions through which one has seen another; for reports. */
+  /**
+   * The shortest chain of transactions through which the reader has seen another transaction; for
+   * reports.
+   */
   private List<Integer> path(int seen, int reader) {
     Map<Integer, Integer> seenBy = new HashMap<>(Map.of(reader, reader));
     Deque<Integer> open = new ArrayDeque<>(List.of(reader));
@@ -306,7 +313,7 @@ final class VisibilityCheck {
     List<Integer> all =
         Stream.iterate(seen, one -> one != reader, one -> seenBy.getOrDefault(one, reader))
             .toList();
-    // Of several transactions in a row of one process, the first and the last are enough.
+    // Keep only the first and the last of consecutive transactions of one process.
     return IntStream.range(0, all.size())
         .filter(at ->
             at == 0

@@ -31,13 +31,13 @@ import org.jspecify.annotations.Nullable;
 public abstract class DependencyFinder {
   final Transactions transactions;
   final DependencyGraph.Builder graph;
-  final List<FoundAnomaly> found = new ArrayList<>();
+  final List<FoundAnomaly> anomalies = new ArrayList<>();
 
   /**
    * The transactions of unknown outcome that certainly committed, since other transactions read
    * their writes.
    */
-  final Set<Integer> seen = new HashSet<>();
+  final Set<Integer> observedWriters = new HashSet<>();
 
   /** The versions of keys whose order does not follow from the dependencies. */
   final List<UnorderedWrites> unordered = new ArrayList<>();
@@ -46,12 +46,13 @@ public abstract class DependencyFinder {
   final List<Collection<TransactionKeyEffect>> accesses;
 
   /** Whether a read must be current only if its transaction then writes the key. */
-  private boolean isOfCursors;
+  private boolean isCursorStability;
 
   /**
-   * Whether a transaction may commit after one that its snapshot lacks and that wrote the same key.
+   * Whether a transaction may commit after another writer of the same key that is not in its
+   * snapshot.
    */
-  boolean letsWritesOverlap;
+  boolean allowsWriteConflicts;
 
   DependencyFinder(Transactions transactions) {
     this.transactions = transactions;
@@ -63,16 +64,19 @@ public abstract class DependencyFinder {
   }
 
   /**
-   * @param graph of all transactions that may have committed
-   * @param found anomalies that need no cycle
+   * The dependencies of a history.
+   *
+   * @param graph the graph of all transactions that may have committed
+   * @param anomalies anomalies that need no cycle
    * @param unordered versions whose order does not follow from the graph
-   * @param seen transactions of unknown outcome that committed, unless dirty reads are allowed
+   * @param observedWriters transactions of unknown outcome that committed, unless dirty reads are
+   *     allowed
    */
   public record Result(
       DependencyGraph graph,
-      List<FoundAnomaly> found,
+      List<FoundAnomaly> anomalies,
       List<UnorderedWrites> unordered,
-      Set<Integer> seen) {}
+      Set<Integer> observedWriters) {}
 
   public static Result of(Transactions transactions, Isolation isolation) {
     Order order = isolation.order();
@@ -80,36 +84,39 @@ public abstract class DependencyFinder {
         transactions.areLists()
             ? new ListDependencyFinder(transactions)
             : new RegisterDependencyFinder(transactions, order);
-    dependencies.isOfCursors = isolation.level() == Isolation.Level.CURSOR_STABILITY;
-    dependencies.letsWritesOverlap = isolation.level() == Isolation.Level.PREFIX;
-    dependencies.contradictions();
-    dependencies.lostUpdates();
-    dependencies.ofData();
+    dependencies.isCursorStability = isolation.level() == Isolation.Level.CURSOR_STABILITY;
+    dependencies.allowsWriteConflicts = isolation.level() == Isolation.Level.PREFIX;
+    dependencies.findInternalAnomalies();
+    dependencies.findLostUpdates();
+    dependencies.addDataEdges();
     if (order != Order.NONE) {
-      dependencies.ofProcesses();
+      dependencies.addProcessEdges();
     }
     if (order == Order.REALTIME) {
-      dependencies.ofRealTime();
+      dependencies.addRealTimeEdges();
     }
     return new Result(
-        dependencies.graph.build(), dependencies.found, dependencies.unordered, dependencies.seen);
+        dependencies.graph.build(),
+        dependencies.anomalies,
+        dependencies.unordered,
+        dependencies.observedWriters);
   }
 
-  abstract void ofData();
+  abstract void addDataEdges();
 
-  /** Whether a transaction must come before those that overwrote what it found. */
-  boolean isBound(TransactionKeyEffect access) {
-    return access.finds() && (!isOfCursors || access.writes());
+  /** Whether a transaction must precede the transactions that overwrote the value that it read. */
+  boolean hasAntiDependencies(TransactionKeyEffect access) {
+    return access.hasExternalRead() && (!isCursorStability || access.writes());
   }
 
   /** Whether the transaction certainly committed. */
-  boolean happened(RecordedTransaction transaction) {
-    return transaction.isCommitted() || seen.contains(transaction.number());
+  boolean tookEffect(RecordedTransaction transaction) {
+    return transaction.isCommitted() || observedWriters.contains(transaction.number());
   }
 
   /** Called for each read, with the number of earlier writes of the transaction to the same key. */
   interface ReadVisitor {
-    void visit(MicroOp read, int own);
+    void visit(MicroOp read, int ownWrites);
   }
 
   static void eachRead(RecordedTransaction transaction, ReadVisitor visitor) {
@@ -117,11 +124,11 @@ public abstract class DependencyFinder {
     for (int at = 0; at < steps.size(); at++) {
       MicroOp read = steps.get(at);
       if (read.reads()) {
-        int own = 0;
+        int ownWrites = 0;
         for (int before = 0; before < at; before++) {
-          own += steps.get(before).writes(read.key()) ? 1 : 0;
+          ownWrites += steps.get(before).writes(read.key()) ? 1 : 0;
         }
-        visitor.visit(read, own);
+        visitor.visit(read, ownWrites);
       }
     }
   }
@@ -130,15 +137,15 @@ public abstract class DependencyFinder {
     return String.valueOf(transactions.key(key));
   }
 
-  Reason where(int transaction) {
+  Reason describe(int transaction) {
     return transactions.describe(transaction);
   }
 
   /**
    * Reports an anomaly that a read shows.
    *
-   * @param why the text or {@link Reason} that follows the value in the sentence
-   * @param others further transactions that show it
+   * @param why the string or {@link Reason} that follows the value in the sentence
+   * @param others the other transactions involved
    */
   void report(
       AnomalyType.Kind kind,
@@ -149,21 +156,21 @@ public abstract class DependencyFinder {
       Integer... others) {
     Reason read =
         Reason.of("%s read %s as %s, ")
-            .formatted(where(reader), keyName(key), Objects.toString(value, "nil"));
-    found.add(FoundAnomaly.of(kind, Reason.of(read, why), reader, others));
+            .formatted(describe(reader), keyName(key), Objects.toString(value, "nil"));
+    anomalies.add(FoundAnomaly.of(kind, Reason.of(read, why), reader, others));
   }
 
-  private void contradictions() {
+  private void findInternalAnomalies() {
     for (RecordedTransaction transaction : transactions.all()) {
       for (TransactionKeyEffect access : accesses.get(transaction.number())) {
         if (access.contradictsItself()) {
-          found.add(
+          anomalies.add(
               FoundAnomaly.of(
-                  isOfCursors && access.updatesTwoVersions()
+                  isCursorStability && access.updatesTwoVersions()
                       ? AnomalyType.Kind.G_CURSOR
                       : AnomalyType.Kind.INTERNAL,
                   Reason.of(
-                      where(transaction.number()),
+                      describe(transaction.number()),
                       " ",
                       access.contradiction(keyName(access.key()))),
                   transaction.number()));
@@ -178,19 +185,19 @@ public abstract class DependencyFinder {
    * Finds transactions that read the same version of a key and then wrote it: only one of them can
    * be right.
    */
-  private void lostUpdates() {
+  private void findLostUpdates() {
     Map<Version, List<Integer>> updates = new HashMap<>();
     for (RecordedTransaction transaction : transactions.all()) {
       for (TransactionKeyEffect access : accesses.get(transaction.number())) {
-        if (transaction.isCommitted() && access.finds() && access.writes()) {
-          Version version = new Version(access.key(), access.found());
+        if (transaction.isCommitted() && access.hasExternalRead() && access.writes()) {
+          Version version = new Version(access.key(), access.externalValue());
           updates.computeIfAbsent(version, none -> new ArrayList<>()).add(transaction.number());
         }
       }
     }
     updates.forEach((version, updaters) -> {
       if (updaters.size() > 1) {
-        found.add(lostUpdate(version, updaters));
+        anomalies.add(lostUpdate(version, updaters));
       }
     });
   }
@@ -203,8 +210,8 @@ public abstract class DependencyFinder {
                 "%s and %s%s all read %s as %s and then wrote a new value, so at least one of them"
                     + " overwrote a write that it had not read")
             .formatted(
-                where(updaters.get(0)),
-                where(updaters.get(1)),
+                describe(updaters.get(0)),
+                describe(updaters.get(1)),
                 more,
                 keyName(version.key()),
                 version.value() == null ? "nil" : version.value()),
@@ -212,13 +219,13 @@ public abstract class DependencyFinder {
         updaters.get(0));
   }
 
-  private void ofProcesses() {
+  private void addProcessEdges() {
     Map<Integer, Integer> latest = new HashMap<>();
     for (RecordedTransaction transaction : transactions.all()) {
       if (!transaction.isAborted()) {
         Integer before = latest.put(transaction.process(), transaction.number());
         if (before != null) {
-          graph.edge(before, transaction.number(), DependencyGraph.PROCESS, 0);
+          graph.addEdge(before, transaction.number(), DependencyGraph.PROCESS, 0);
         }
       }
     }
@@ -228,22 +235,22 @@ public abstract class DependencyFinder {
    * Adds the dependencies of real time through a chain of auxiliary nodes, one for each completed
    * transaction.
    */
-  private void ofRealTime() {
+  private void addRealTimeEdges() {
     int[] completed = transactions.byCompletion();
     int next = 0;
     int chain = -1;
     for (RecordedTransaction transaction : transactions.all()) {
       while (next < completed.length
           && transactions.get(completed[next]).completed() < transaction.invoked()) {
-        int joint = graph.joint();
-        graph.edge(completed[next++], joint, DependencyGraph.REALTIME, 0);
+        int auxiliaryNode = graph.addAuxiliaryNode();
+        graph.addEdge(completed[next++], auxiliaryNode, DependencyGraph.REALTIME, 0);
         if (chain >= 0) {
-          graph.edge(chain, joint, 0, 0);
+          graph.addEdge(chain, auxiliaryNode, 0, 0);
         }
-        chain = joint;
+        chain = auxiliaryNode;
       }
       if (chain >= 0 && !transaction.isAborted()) {
-        graph.edge(chain, transaction.number(), 0, 0);
+        graph.addEdge(chain, transaction.number(), 0, 0);
       }
     }
   }

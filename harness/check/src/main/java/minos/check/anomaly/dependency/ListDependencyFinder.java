@@ -36,118 +36,123 @@ final class ListDependencyFinder extends DependencyFinder {
   }
 
   /** The length of a list that a committed transaction found, before its own appends. */
-  private record Base(int transaction, int size) {}
+  private record ExternalRead(int transaction, int size) {}
 
   /** The reads and appends of one key. */
-  private static final class Key {
+  private static final class KeyAccesses {
     private final List<ListRead> reads = new ArrayList<>();
-    private final List<Base> bases = new ArrayList<>();
+    private final List<ExternalRead> externalReads = new ArrayList<>();
 
-    /** Transactions that certainly committed and appended to it. */
+    /** Transactions that certainly committed and appended to the key. */
     private final Set<Integer> appenders = new HashSet<>();
   }
 
   @Override
-  void ofData() {
-    Map<Integer, Key> keys = new HashMap<>();
+  void addDataEdges() {
+    Map<Integer, KeyAccesses> keys = new HashMap<>();
     transactions.all().stream()
         .filter(RecordedTransaction::isCommitted)
-        .forEach(transaction -> reads(transaction, keys));
-    keys.forEach((number, key) -> see(number, ListRead.longest(key.reads)));
+        .forEach(transaction -> collectReads(transaction, keys));
+    keys.forEach((keyId, key) -> markWritersObserved(keyId, ListRead.longest(key.reads)));
     for (RecordedTransaction transaction : transactions.all()) {
       for (TransactionKeyEffect access : accesses.get(transaction.number())) {
-        if (access.writes() && happened(transaction)) {
+        if (access.writes() && tookEffect(transaction)) {
           of(keys, access.key()).appenders.add(transaction.number());
         }
       }
     }
-    keys.forEach(this::ofKey);
+    keys.forEach(this::addKeyEdges);
   }
 
-  private static Key of(Map<Integer, Key> keys, int number) {
-    return keys.computeIfAbsent(number, none -> new Key());
+  private static KeyAccesses of(Map<Integer, KeyAccesses> keys, int keyId) {
+    return keys.computeIfAbsent(keyId, none -> new KeyAccesses());
   }
 
-  private void reads(RecordedTransaction transaction, Map<Integer, Key> keys) {
+  private void collectReads(RecordedTransaction transaction, Map<Integer, KeyAccesses> keys) {
     eachRead(
         transaction,
         (step, own) ->
             of(keys, step.key()).reads.add(new ListRead(transaction.number(), step.list(), own)));
     for (TransactionKeyEffect access : accesses.get(transaction.number())) {
-      if (isBound(access)) {
-        Base base = new Base(transaction.number(), access.foundList().size());
-        of(keys, access.key()).bases.add(base);
+      if (hasAntiDependencies(access)) {
+        ExternalRead externalRead =
+            new ExternalRead(transaction.number(), access.externalList().size());
+        of(keys, access.key()).externalReads.add(externalRead);
       }
     }
   }
 
-  private void see(int number, ListRead longest) {
+  private void markWritersObserved(int keyId, ListRead longest) {
     for (Object element : longest.list()) {
-      int writer = check.writer(number, element);
+      int writer = check.writer(keyId, element);
       if (writer != ListReadCheck.NOBODY && !transactions.get(writer).isAborted()) {
-        seen.add(writer);
+        observedWriters.add(writer);
       }
     }
   }
 
-  private void ofKey(int number, Key key) {
+  private void addKeyEdges(int keyId, KeyAccesses key) {
     ListRead longest = ListRead.longest(key.reads);
-    // the longest, and those that it does not contain
-    List<ListRead> telling = new ArrayList<>(List.of(longest));
-    key.reads.stream().filter(read -> !read.isBeginningOf(longest)).forEach(telling::add);
-    if (telling.stream().anyMatch(read -> check.isImpossible(number, read))) {
+    // The longest read, and all reads that are not prefixes of it.
+    List<ListRead> decisiveReads = new ArrayList<>(List.of(longest));
+    key.reads.stream().filter(read -> !read.isPrefixOf(longest)).forEach(decisiveReads::add);
+    if (decisiveReads.stream().anyMatch(read -> check.reportIfImpossible(keyId, read))) {
       return;
     }
-    List<ListRead> committed = telling.stream().map(read -> committed(number, read)).toList();
+    List<ListRead> committed =
+        decisiveReads.stream().map(read -> onlyCommitted(keyId, read)).toList();
     Set<Integer> appenders = new HashSet<>(key.appenders);
-    boolean certain = !appenders.removeIf(appender -> !transactions.isCommitted(appender));
-    for (int at = 0; at < telling.size(); at++) {
-      certain &= telling.get(at).list().size() == committed.get(at).list().size();
+    boolean allCommitted = !appenders.removeIf(appender -> !transactions.isCommitted(appender));
+    for (int at = 0; at < decisiveReads.size(); at++) {
+      allCommitted &= decisiveReads.get(at).list().size() == committed.get(at).list().size();
     }
-    if (!check.areOneOrder(number, committed, Kind.INCOMPATIBLE_ORDER)) {
+    if (!check.checkPrefixes(keyId, committed, Kind.INCOMPATIBLE_ORDER)) {
       return;
     }
     Optional<Appends> appends =
-        Appends.of(this, number, ListRead.longest(committed), appenders, DependencyGraph.WW);
-    if (!certain && appends.isPresent()) {
-      if (check.aborted(number, telling)
-          || !check.areOneOrder(number, telling, Kind.INCOMPATIBLE_ORDER_IN_DOUBT)) {
+        Appends.of(this, keyId, ListRead.longest(committed), appenders, DependencyGraph.WW);
+    if (!allCommitted && appends.isPresent()) {
+      if (check.reportAbortedRead(keyId, decisiveReads)
+          || !check.checkPrefixes(keyId, decisiveReads, Kind.INCOMPATIBLE_ORDER_IN_DOUBT)) {
         return;
       }
-      appends = Appends.of(this, number, longest, key.appenders, WW_IN_DOUBT);
+      appends = Appends.of(this, keyId, longest, key.appenders, WW_IN_DOUBT);
     }
-    appends.ifPresent(order -> ofReads(key, order));
+    appends.ifPresent(order -> addReadEdges(key, order));
   }
 
   /** Returns a read without the elements whose transactions may have aborted. */
-  private ListRead committed(int number, ListRead read) {
+  private ListRead onlyCommitted(int keyId, ListRead read) {
     if (read.list().stream()
-        .allMatch(element -> transactions.isCommitted(check.writer(number, element)))) {
+        .allMatch(element -> transactions.isCommitted(check.writer(keyId, element)))) {
       return read;
     }
     List<?> committed =
         read.list().stream()
-            .filter(element -> transactions.isCommitted(check.writer(number, element)))
+            .filter(element -> transactions.isCommitted(check.writer(keyId, element)))
             .toList();
-    return new ListRead(read.transaction(), committed, read.own());
+    return new ListRead(read.transaction(), committed, read.ownAppends());
   }
 
-  private void ofReads(Key key, Appends order) {
-    key.reads.forEach(read -> last(order, read));
-    for (Base base : key.bases) {
-      if (letsWritesOverlap && base.size() > 0) {
+  private void addReadEdges(KeyAccesses key, Appends order) {
+    key.reads.forEach(read -> addWrEdge(order, read));
+    for (ExternalRead externalRead : key.externalReads) {
+      if (allowsWriteConflicts && externalRead.size() > 0) {
         // A read that ends with own appends has no other edge to the snapshot.
-        graph.edge(
-            order.at(base.size() - 1).transaction(),
-            base.transaction(),
+        graph.addEdge(
+            order.at(externalRead.size() - 1).transaction(),
+            externalRead.transaction(),
             DependencyGraph.WR,
             order.key);
       }
-      if (base.size() < order.size()) {
-        graph.edge(
-            base.transaction(), order.at(base.size()).transaction(), DependencyGraph.RW, order.key);
+      if (externalRead.size() < order.size()) {
+        graph.addEdge(
+            externalRead.transaction(),
+            order.at(externalRead.size()).transaction(),
+            DependencyGraph.RW,
+            order.key);
       } else {
-        order.unread.edges(base.transaction(), 0, DependencyGraph.RW, order.key);
+        order.unread.addEdges(externalRead.transaction(), 0, DependencyGraph.RW, order.key);
       }
     }
     if (order.unreadAppenders.length > 1) {
@@ -159,21 +164,21 @@ final class ListDependencyFinder extends DependencyFinder {
    * Adds the dependency of a read on the writer of the last element that it found, or reports an
    * anomaly.
    */
-  private void last(Appends order, ListRead read) {
+  private void addWrEdge(Appends order, ListRead read) {
     if (read.list().isEmpty()) {
       return;
     }
     Write write = order.at(read.list().size() - 1);
     int reader = read.transaction();
     int writer = write.transaction();
-    if (writer == reader && write.place() >= read.own()) {
+    if (writer == reader && write.index() >= read.ownAppends()) {
       String why = "but appended %s itself only later".formatted(read.list().getLast());
       report(Kind.FUTURE_READ, reader, order.key, read.list(), why);
     } else if (writer != reader && !write.last()) {
-      Reason why = Reason.of("in the middle of what %s appended").formatted(where(writer));
+      Reason why = Reason.of("in the middle of what %s appended").formatted(describe(writer));
       report(Kind.G1B, reader, order.key, read.list(), why, writer);
     } else {
-      graph.edge(writer, reader, DependencyGraph.WR, order.key);
+      graph.addEdge(writer, reader, DependencyGraph.WR, order.key);
     }
   }
 
@@ -191,18 +196,18 @@ final class ListDependencyFinder extends DependencyFinder {
      * the appends of a transaction with a gap or in the wrong order.
      */
     static Optional<Appends> of(
-        ListDependencyFinder all, int key, ListRead longest, Set<Integer> appenders, int kinds) {
+        ListDependencyFinder finder, int key, ListRead longest, Set<Integer> appenders, int kinds) {
       Write[] writes =
           longest.list().stream()
-              .map(element -> all.transactions.writer(key, element).orElseThrow())
+              .map(element -> finder.transactions.writer(key, element).orElseThrow())
               .toArray(Write[]::new);
       Set<Integer> unread = new HashSet<>(appenders);
       Map<Integer, Integer> unfinished = new HashMap<>();
       for (int at = 0; at < writes.length; at++) {
         int writer = writes[at].transaction();
         int expected = unfinished.getOrDefault(writer, 0);
-        if (writes[at].place() != expected) {
-          all.check.torn(key, writer, longest);
+        if (writes[at].index() != expected) {
+          finder.check.reportTornWrite(key, writer, longest);
           return Optional.empty();
         }
         unread.remove(writer);
@@ -212,17 +217,17 @@ final class ListDependencyFinder extends DependencyFinder {
           unfinished.remove(writer);
         }
         if (at > 0) {
-          all.graph.edge(writes[at - 1].transaction(), writer, kinds, key);
+          finder.graph.addEdge(writes[at - 1].transaction(), writer, kinds, key);
         }
       }
       int[] later = sorted(unread);
-      RangeEdgeBuilder fan = new RangeEdgeBuilder(all.graph, later);
+      RangeEdgeBuilder rangeEdges = new RangeEdgeBuilder(finder.graph, later);
       if (writes.length > 0) {
         int last = writes[writes.length - 1].transaction();
-        unfinished.keySet().forEach(writer -> all.graph.edge(last, writer, kinds, key));
-        fan.edges(last, 0, kinds, key);
+        unfinished.keySet().forEach(writer -> finder.graph.addEdge(last, writer, kinds, key));
+        rangeEdges.addEdges(last, 0, kinds, key);
       }
-      return Optional.of(new Appends(key, writes, later, fan));
+      return Optional.of(new Appends(key, writes, later, rangeEdges));
     }
 
     int size() {

@@ -5,14 +5,14 @@ import java.util.List;
 /**
  * A list that a committed transaction read.
  *
- * @param own how many elements the transaction had appended to it before
+ * @param ownAppends how many elements the transaction had appended to it before
  */
-record ListRead(int transaction, List<?> list, int own) {
-  boolean isBeginningOf(ListRead longer) {
+record ListRead(int transaction, List<?> list, int ownAppends) {
+  boolean isPrefixOf(ListRead longer) {
     return list.equals(longer.list.subList(0, list.size()));
   }
 
-  /** The longest of some reads; an empty list that nobody read if there is none. */
+  /** The longest of the reads; if there is none, an empty read without a transaction. */
   static ListRead longest(List<ListRead> reads) {
     return reads.stream()
         .reduce((a, b) -> b.list().size() > a.list().size() ? b : a)

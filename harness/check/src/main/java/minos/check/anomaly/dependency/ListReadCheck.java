@@ -17,9 +17,7 @@ final class ListReadCheck {
   private final DependencyFinder finder;
   private final Transactions transactions;
 
-  /**
-   * @param finder receives the anomalies
-   */
+  /** Creates a check that adds its anomalies to the finder. */
   ListReadCheck(DependencyFinder finder) {
     this.finder = finder;
     transactions = finder.transactions;
@@ -30,52 +28,56 @@ final class ListReadCheck {
     return transactions.writer(key, element).map(Write::transaction).orElse(NOBODY);
   }
 
-  /** Whether a list has an element that was never appended, or one twice. */
-  boolean isImpossible(int number, ListRead read) {
+  /**
+   * Reports a duplicate element, or an element that was never appended; returns whether there is
+   * one.
+   */
+  boolean reportIfImpossible(int key, ListRead read) {
     Set<Object> once = new HashSet<>();
     for (Object element : read.list()) {
-      if (writer(number, element) == NOBODY) {
-        report(Kind.GARBAGE_READ, number, read, "but nobody ever appended " + element);
+      if (writer(key, element) == NOBODY) {
+        report(Kind.GARBAGE_READ, key, read, "but nobody ever appended " + element);
         return true;
       }
       if (!once.add(element)) {
         String why = "with %s more often than it was appended".formatted(element);
-        report(Kind.DUPLICATE_ELEMENTS, number, read, why);
+        report(Kind.DUPLICATE_ELEMENTS, key, read, why);
         return true;
       }
     }
     return false;
   }
 
-  /** Whether all reads are prefixes of the longest one. */
-  boolean areOneOrder(int number, List<ListRead> reads, Kind otherwise) {
+  /** Returns whether all reads are prefixes of the longest read, and reports an anomaly if not. */
+  boolean checkPrefixes(int key, List<ListRead> reads, Kind anomalyKind) {
     ListRead longest = ListRead.longest(reads);
-    Optional<ListRead> odd =
-        reads.stream().filter(read -> !read.isBeginningOf(longest)).findFirst();
-    if (odd.isPresent()) {
+    Optional<ListRead> divergent =
+        reads.stream().filter(read -> !read.isPrefixOf(longest)).findFirst();
+    if (divergent.isPresent()) {
       Reason why =
           Reason.of("and %s as %s: neither is a prefix of the other")
-              .formatted(finder.where(longest.transaction()), longest.list());
-      report(otherwise, number, odd.get(), why, longest.transaction());
+              .formatted(finder.describe(longest.transaction()), longest.list());
+      report(anomalyKind, key, divergent.get(), why, longest.transaction());
     }
-    return odd.isEmpty();
+    return divergent.isEmpty();
   }
 
-  /** Whether a transaction read an aborted append. */
-  boolean aborted(int number, List<ListRead> reads) {
+  /** Reports the first read of an aborted append; returns whether there is one. */
+  boolean reportAbortedRead(int key, List<ListRead> reads) {
     for (ListRead read : reads) {
       for (int at = 0; at < read.list().size(); at++) {
         Object element = read.list().get(at);
-        int abortedWriter = writer(number, element);
+        int abortedWriter = writer(key, element);
         if (transactions.get(abortedWriter).isAborted()) {
           Reason why =
               Reason.of("with %s, which %s appended%s")
                   .formatted(
                       element,
-                      finder.where(abortedWriter),
-                      transactions.noteIfLater(abortedWriter, read.transaction()));
-          report(Kind.G1A, number, read, why, abortedWriter);
-          updated(number, read.list().subList(at + 1, read.list().size()), element, abortedWriter);
+                      finder.describe(abortedWriter),
+                      transactions.lateWriteHint(abortedWriter, read.transaction()));
+          report(Kind.G1A, key, read, why, abortedWriter);
+          reportDirtyUpdate(
+              key, read.list().subList(at + 1, read.list().size()), element, abortedWriter);
           return true;
         }
       }
@@ -84,19 +86,20 @@ final class ListReadCheck {
   }
 
   /** Reports a committed append that follows an aborted one. */
-  private void updated(int number, List<?> later, Object element, int abortedWriter) {
-    for (Object above : later) {
-      int writer = writer(number, above);
+  private void reportDirtyUpdate(int key, List<?> later, Object element, int abortedWriter) {
+    for (Object laterElement : later) {
+      int writer = writer(key, laterElement);
       if (transactions.isCommitted(writer)) {
-        Reason words =
+        Reason description =
             Reason.of("%s appended %s to %s after %s, which %s had appended")
                 .formatted(
-                    finder.where(writer),
-                    above,
-                    finder.keyName(number),
+                    finder.describe(writer),
+                    laterElement,
+                    finder.keyName(key),
                     element,
-                    finder.where(abortedWriter));
-        finder.found.add(FoundAnomaly.of(Kind.DIRTY_UPDATE, words, writer, abortedWriter));
+                    finder.describe(abortedWriter));
+        finder.anomalies.add(
+            FoundAnomaly.of(Kind.DIRTY_UPDATE, description, writer, abortedWriter));
         return;
       }
     }
@@ -106,16 +109,16 @@ final class ListReadCheck {
     finder.report(kind, read.transaction(), key, read.list(), why, others);
   }
 
-  void torn(int key, int writer, ListRead read) {
-    finder.found.add(
+  void reportTornWrite(int key, int writer, ListRead read) {
+    finder.anomalies.add(
         FoundAnomaly.of(
             transactions.isCommitted(writer) ? Kind.TORN_WRITE : Kind.TORN_WRITE_IN_DOUBT,
             Reason.of("%s appended %s to %s, but %s read %s")
                 .formatted(
-                    finder.where(writer),
+                    finder.describe(writer),
                     transactions.effect(writer, key).written(),
                     finder.keyName(key),
-                    finder.where(read.transaction()),
+                    finder.describe(read.transaction()),
                     read.list()),
             read.transaction(),
             writer));

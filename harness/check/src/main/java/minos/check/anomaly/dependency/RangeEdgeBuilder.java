@@ -17,7 +17,9 @@ final class RangeEdgeBuilder {
   private final int[] tree;
 
   /**
-   * @param targets in ascending order
+   * Adds the tree to the graph.
+   *
+   * @param targets transactions in ascending order
    */
   RangeEdgeBuilder(DependencyGraph.Builder graph, int[] targets) {
     this.graph = graph;
@@ -26,30 +28,30 @@ final class RangeEdgeBuilder {
     tree = new int[2 * size];
     System.arraycopy(targets, 0, tree, size, size);
     for (int at = size - 1; at >= 1; at--) {
-      tree[at] = graph.joint();
-      graph.edge(tree[at], tree[2 * at], 0, 0);
-      graph.edge(tree[at], tree[2 * at + 1], 0, 0);
+      tree[at] = graph.addAuxiliaryNode();
+      graph.addEdge(tree[at], tree[2 * at], 0, 0);
+      graph.addEdge(tree[at], tree[2 * at + 1], 0, 0);
     }
   }
 
   /** Adds edges from the source to all targets at or after an index, except to itself. */
-  void edges(int source, int from, int kinds, int key) {
+  void addEdges(int source, int from, int kinds, int key) {
     int self = Arrays.binarySearch(targets, from, targets.length, source);
-    edges(source, from, self < 0 ? targets.length : self, kinds, key);
+    addEdges(source, from, self < 0 ? targets.length : self, kinds, key);
     if (self >= 0) {
-      edges(source, self + 1, targets.length, kinds, key);
+      addEdges(source, self + 1, targets.length, kinds, key);
     }
   }
 
-  private void edges(int source, int from, int to, int kinds, int key) {
+  private void addEdges(int source, int from, int to, int kinds, int key) {
     int low = from + targets.length;
     int high = to + targets.length;
     while (low < high) {
       if ((low & 1) == 1) {
-        graph.edge(source, tree[low++], kinds, key);
+        graph.addEdge(source, tree[low++], kinds, key);
       }
       if ((high & 1) == 1) {
-        graph.edge(source, tree[--high], kinds, key);
+        graph.addEdge(source, tree[--high], kinds, key);
       }
       low >>= 1;
       high >>= 1;

@@ -36,12 +36,12 @@ final class RegisterDependencyFinder extends DependencyFinder {
   private static final class Version {
     private final List<Integer> readers = new ArrayList<>();
 
-    /** Transactions that read it and then wrote the key. */
+    /** Transactions that read this version and then wrote the key. */
     private final List<Integer> updaters = new ArrayList<>();
   }
 
   /** Versions of one key. */
-  private static final class Key {
+  private static final class KeyVersions {
     private final Version initial = new Version();
 
     /** Versions by writer, in order of invocation, for writes that certainly happened. */
@@ -49,31 +49,31 @@ final class RegisterDependencyFinder extends DependencyFinder {
   }
 
   @Override
-  void ofData() {
+  void addDataEdges() {
     for (RecordedTransaction transaction : transactions.all()) {
-      eachRead(transaction, (read, own) -> sees(transaction.number(), read, own));
+      eachRead(transaction, (read, ownWrites) -> addWrEdge(transaction.number(), read, ownWrites));
     }
-    Map<Integer, Key> keys = new HashMap<>();
+    Map<Integer, KeyVersions> keys = new HashMap<>();
     for (RecordedTransaction transaction : transactions.all()) {
       for (TransactionKeyEffect access : accesses.get(transaction.number())) {
-        Key key = keys.computeIfAbsent(access.key(), none -> new Key());
-        if (access.writes() && happened(transaction)) {
+        KeyVersions key = keys.computeIfAbsent(access.key(), none -> new KeyVersions());
+        if (access.writes() && tookEffect(transaction)) {
           key.written.put(transaction.number(), new Version());
         }
       }
     }
     for (RecordedTransaction transaction : transactions.all()) {
       for (TransactionKeyEffect access : accesses.get(transaction.number())) {
-        if (isBound(access)) {
-          finds(access, transaction.number(), Objects.requireNonNull(keys.get(access.key())));
+        if (hasAntiDependencies(access)) {
+          addReader(access, transaction.number(), Objects.requireNonNull(keys.get(access.key())));
         }
       }
     }
-    keys.forEach(this::ofKey);
+    keys.forEach(this::addKeyEdges);
   }
 
   /** Adds the dependency of a read on the transaction that wrote the value. */
-  private void sees(int reader, MicroOp read, int own) {
+  private void addWrEdge(int reader, MicroOp read, int ownWrites) {
     int key = read.key();
     Object value = read.value();
     Optional<Write> write = transactions.writer(key, value);
@@ -86,30 +86,31 @@ final class RegisterDependencyFinder extends DependencyFinder {
     }
     int writer = write.get().transaction();
     if (writer == reader) {
-      if (write.get().place() >= own) {
+      if (write.get().index() >= ownWrites) {
         report(Kind.FUTURE_READ, reader, key, value, "but wrote that itself only later");
       }
     } else if (transactions.get(writer).isAborted()) {
       Reason why =
-          Reason.of("but ", where(writer), " wrote that", transactions.noteIfLater(writer, reader));
+          Reason.of(
+              "but ", describe(writer), " wrote that", transactions.lateWriteHint(writer, reader));
       report(Kind.G1A, reader, key, value, why, writer);
     } else {
-      seen.add(writer);
-      graph.edge(writer, reader, DependencyGraph.WR, key);
+      observedWriters.add(writer);
+      graph.addEdge(writer, reader, DependencyGraph.WR, key);
       if (!write.get().last()) {
         report(
             Kind.G1B,
             reader,
             key,
             value,
-            Reason.of("but ", where(writer), " wrote that and then overwrote it"),
+            Reason.of("but ", describe(writer), " wrote that and then overwrote it"),
             writer);
       }
     }
   }
 
-  private void finds(TransactionKeyEffect access, int reader, Key key) {
-    Object value = access.found();
+  private void addReader(TransactionKeyEffect access, int reader, KeyVersions key) {
+    Object value = access.externalValue();
     Version version = key.initial;
     if (!transactions.isInitial(access.key(), value)) {
       Optional<Write> write = transactions.writer(access.key(), value);
@@ -123,80 +124,85 @@ final class RegisterDependencyFinder extends DependencyFinder {
     }
   }
 
-  private void ofKey(int number, Key key) {
+  private void addKeyEdges(int keyId, KeyVersions key) {
     int[] writers = sorted(key.written.keySet());
-    RangeEdgeBuilder all = new RangeEdgeBuilder(graph, writers);
-    key.initial.readers.forEach(reader -> all.edges(reader, 0, DependencyGraph.RW, number));
+    RangeEdgeBuilder toWriters = new RangeEdgeBuilder(graph, writers);
+    key.initial.readers.forEach(reader -> toWriters.addEdges(reader, 0, DependencyGraph.RW, keyId));
     for (Version version : key.written.values()) {
       RangeEdgeBuilder updaters = new RangeEdgeBuilder(graph, sorted(version.updaters));
-      version.readers.forEach(reader -> updaters.edges(reader, 0, DependencyGraph.RW, number));
+      version.readers.forEach(reader -> updaters.addEdges(reader, 0, DependencyGraph.RW, keyId));
     }
     if (order == Order.REALTIME) {
-      byTime(number, key, writers, all);
+      orderByRealTime(keyId, key, writers, toWriters);
     }
     if (order != Order.NONE) {
-      byProcess(number, key);
+      orderByProcess(keyId, key);
     }
     int[][] readers =
         key.written.values().stream().map(version -> sorted(version.readers)).toArray(int[][]::new);
     if (writers.length > 1) {
-      unordered.add(new UnorderedWrites(number, writers, readers));
+      unordered.add(new UnorderedWrites(keyId, writers, readers));
     }
   }
 
-  private void byTime(int number, Key key, int[] writers, RangeEdgeBuilder all) {
-    int[] begins = Arrays.stream(writers).map(transactions::invoked).toArray();
+  private void orderByRealTime(
+      int keyId, KeyVersions key, int[] writers, RangeEdgeBuilder toWriters) {
+    int[] invocations = Arrays.stream(writers).map(transactions::invoked).toArray();
     key.written.forEach((writer, version) -> {
       int completed = transactions.get(writer).completed();
-      all.edges(
-          writer, after(begins, completed), DependencyGraph.WW | DependencyGraph.REALTIME, number);
-      int known = completed;
+      toWriters.addEdges(
+          writer,
+          firstInvokedAfter(invocations, completed),
+          DependencyGraph.WW | DependencyGraph.REALTIME,
+          keyId);
+      int visibleSince = completed;
       for (int reader : version.readers) {
-        known = Math.min(known, transactions.get(reader).completed());
+        visibleSince = Math.min(visibleSince, transactions.get(reader).completed());
       }
-      int later = after(begins, known);
+      int later = firstInvokedAfter(invocations, visibleSince);
       for (int reader : version.readers) {
-        all.edges(reader, later, DependencyGraph.RW | DependencyGraph.REALTIME, number);
+        toWriters.addEdges(reader, later, DependencyGraph.RW | DependencyGraph.REALTIME, keyId);
       }
     });
   }
 
   /** Index of the first writer that began after a completion. */
-  private static int after(int[] begins, int completed) {
-    return -Arrays.binarySearch(begins, completed) - 1;
+  private static int firstInvokedAfter(int[] invocations, int completed) {
+    return -Arrays.binarySearch(invocations, completed) - 1;
   }
 
   /**
-   * Adds dependencies, since each version that a process writes comes after the last one that it
-   * read or wrote.
+   * Adds the dependencies of process order: a version that a process writes follows the last
+   * version that it read or wrote.
    */
-  private void byProcess(int number, Key key) {
-    Map<Integer, Integer> finders = new TreeMap<>();
+  private void orderByProcess(int keyId, KeyVersions key) {
+    Map<Integer, Integer> versionByTransaction = new TreeMap<>();
     key.written.forEach((writer, version) -> {
-      finders.put(writer, writer);
+      versionByTransaction.put(writer, writer);
       version.readers.stream()
           .filter(reader -> !key.written.containsKey(reader))
-          .forEach(reader -> finders.put(reader, writer));
+          .forEach(reader -> versionByTransaction.put(reader, writer));
     });
     Map<Integer, Integer> latest = new HashMap<>();
-    Map<Integer, Integer> joints = new HashMap<>();
-    finders.forEach((transaction, writer) -> {
+    Map<Integer, Integer> auxiliaryNodes = new HashMap<>();
+    versionByTransaction.forEach((transaction, writer) -> {
       Integer before = latest.put(transactions.get(transaction).process(), writer);
       if (before == null || !transaction.equals(writer) || before.equals(writer)) {
         return;
       }
       Version version = Objects.requireNonNull(key.written.get(before));
       if (!version.readers.isEmpty() && !version.readers.contains(writer)) {
-        int joint = joints.computeIfAbsent(before, none -> joint(number, version));
-        graph.edge(joint, writer, 0, 0);
+        int auxiliaryNode =
+            auxiliaryNodes.computeIfAbsent(before, none -> addNodeAfterReaders(keyId, version));
+        graph.addEdge(auxiliaryNode, writer, 0, 0);
       }
     });
   }
 
-  private int joint(int number, Version version) {
-    int joint = graph.joint();
-    version.readers.forEach(
-        reader -> graph.edge(reader, joint, DependencyGraph.RW | DependencyGraph.PROCESS, number));
-    return joint;
+  private int addNodeAfterReaders(int keyId, Version version) {
+    int auxiliaryNode = graph.addAuxiliaryNode();
+    version.readers.forEach(reader ->
+        graph.addEdge(reader, auxiliaryNode, DependencyGraph.RW | DependencyGraph.PROCESS, keyId));
+    return auxiliaryNode;
   }
 }

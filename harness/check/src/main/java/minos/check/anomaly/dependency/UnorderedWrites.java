@@ -3,7 +3,7 @@ package minos.check.anomaly.dependency;
 /**
  * Writes to one key whose order is at least partly unknown.
  *
- * @param writers of one version each; together with the initial one, these are all versions
+ * @param writers the writer of each version except the initial one
  * @param readers for each writer, the transactions that read its version
  */
 @SuppressWarnings("ArrayRecordComponent") // never compared

@@ -12,8 +12,8 @@ public record Cycle(List<Link> links) {
   /**
    * A transaction of the cycle, and the reason why it must come before the next.
    *
-   * @param kinds of the dependency, as in {@link DependencyGraph}
-   * @param key that the dependency is about, if any
+   * @param kinds the dependency kinds, as in {@link DependencyGraph}
+   * @param key the key of the dependency, if any
    */
   public record Link(int transaction, int kinds, int key) {
     public boolean isRw() {
@@ -44,8 +44,8 @@ public record Cycle(List<Link> links) {
   }
 
   /**
-   * Returns a part of this cycle that contains each transaction only once. It has no two adjacent
-   * anti-dependencies if the longer one has none.
+   * Returns a subcycle that contains each transaction only once. If this cycle has no adjacent
+   * anti-dependencies, neither has the result.
    */
   Cycle simple() {
     for (int from = 0; from < links.size(); from++) {
@@ -55,35 +55,35 @@ public record Cycle(List<Link> links) {
           List<Link> rest = new ArrayList<>(links.subList(0, from));
           rest.addAll(links.subList(to, links.size()));
           Cycle outer = new Cycle(rest);
-          return (inner.isApart() || !outer.isApart() ? inner : outer).simple();
+          return (inner.hasNoAdjacentRw() || !outer.hasNoAdjacentRw() ? inner : outer).simple();
         }
       }
     }
     return this;
   }
 
-  private boolean isApart() {
+  private boolean hasNoAdjacentRw() {
     return IntStream.range(0, links.size())
         .noneMatch(at -> links.get(at).isRw() && links.get((at + 1) % links.size()).isRw());
   }
 
   public AnomalyType anomaly() {
-    int all = links.stream().mapToInt(Link::kinds).reduce(0, (a, b) -> a | b);
+    int allKinds = links.stream().mapToInt(Link::kinds).reduce(0, (a, b) -> a | b);
     Order order =
-        (all & DependencyGraph.REALTIME) != 0
+        (allKinds & DependencyGraph.REALTIME) != 0
             ? Order.REALTIME
-            : (all & DependencyGraph.PROCESS) != 0 ? Order.SESSION : Order.NONE;
-    return new AnomalyType(kind(all), order);
+            : (allKinds & DependencyGraph.PROCESS) != 0 ? Order.SESSION : Order.NONE;
+    return new AnomalyType(kind(allKinds), order);
   }
 
-  private AnomalyType.Kind kind(int all) {
+  private AnomalyType.Kind kind(int allKinds) {
     long rw = links.stream().filter(Link::isRw).count();
     if (rw == 0) {
-      return (all & DependencyGraph.WR) != 0 ? AnomalyType.Kind.G1C : AnomalyType.Kind.G0;
+      return (allKinds & DependencyGraph.WR) != 0 ? AnomalyType.Kind.G1C : AnomalyType.Kind.G0;
     }
     if (rw == 1) {
       return AnomalyType.Kind.G_SINGLE;
     }
-    return isApart() ? AnomalyType.Kind.G_NONADJACENT : AnomalyType.Kind.G2_ITEM;
+    return hasNoAdjacentRw() ? AnomalyType.Kind.G_NONADJACENT : AnomalyType.Kind.G2_ITEM;
   }
 }

@@ -16,48 +16,50 @@ public final class CycleSearch {
    */
   private static final long STEPS_MAX = 10_000_000;
 
-  private static final int NOWHERE = -1;
+  private static final int NO_PARENT = -1;
 
   private final FilteredDependencyGraph view;
   private final DependencyGraph graph;
-  private final int first;
+  private final int requiredKind;
   private final StronglyConnectedComponents components;
-  private final int[] seen;
-  private final int[] cameFrom;
-  private final int[] cameBy;
+  private final int[] visitedInSearch;
+  private final int[] parent;
+  private final int[] parentEdge;
   private final int[] queue;
   private int queued;
-  private int search;
+  private int searchId;
   private long steps;
 
   /**
-   * @param first the kind of edge that each cycle must have
+   * Finds the components to search.
+   *
+   * @param requiredKind the kind of edge that each cycle must have
    */
-  public CycleSearch(FilteredDependencyGraph view, int first) {
+  public CycleSearch(FilteredDependencyGraph view, int requiredKind) {
     this.view = view;
-    this.first = first;
+    this.requiredKind = requiredKind;
     graph = view.graph();
     components = StronglyConnectedComponents.of(view);
-    seen = new int[view.states()];
-    cameFrom = new int[view.states()];
-    cameBy = new int[view.states()];
+    visitedInSearch = new int[view.states()];
+    parent = new int[view.states()];
+    parentEdge = new int[view.states()];
     queue = new int[view.states()];
   }
 
   /**
    * One cycle for each component that has any.
    *
-   * @param most maximum number of cycles
+   * @param maxCycles maximum number of cycles
    */
-  public List<Cycle> cycles(int most) {
+  public List<Cycle> cycles(int maxCycles) {
     List<Cycle> cycles = new ArrayList<>();
     for (int[] component : components.cyclic()) {
-      if (cycles.size() == most) {
+      if (cycles.size() == maxCycles) {
         break;
       }
-      // Where writes overlap, a part of the cycle may be allowed by itself.
+      // If write conflicts are allowed, a subcycle alone may be legal.
       shortest(component)
-          .map(cycle -> view.letsWritesOverlap() ? cycle : cycle.simple())
+          .map(cycle -> view.allowsWriteConflicts() ? cycle : cycle.simple())
           .ifPresent(cycles::add);
     }
     return cycles;
@@ -69,19 +71,19 @@ public final class CycleSearch {
       if (!isTransaction(state)) {
         continue;
       }
-      int end = graph.start(view.node(state) + 1);
-      for (int edge = graph.start(view.node(state)); edge < end; edge++) {
+      int end = graph.firstEdge(view.node(state) + 1);
+      for (int edge = graph.firstEdge(view.node(state)); edge < end; edge++) {
         int next = view.step(state, edge);
         if (next == FilteredDependencyGraph.NONE
-            || (graph.kinds(edge) & first) == 0
-            || !components.together(state, next)) {
+            || (graph.kinds(edge) & requiredKind) == 0
+            || !components.inSameComponent(state, next)) {
           continue;
         }
         int limit = best.map(cycle -> cycle.links().size()).orElse(Integer.MAX_VALUE);
         if (limit <= 2 || (best.isPresent() && steps > STEPS_MAX)) {
           return best;
         }
-        Optional<Cycle> found = through(state, edge, next, limit);
+        Optional<Cycle> found = shortestThrough(state, edge, next, limit);
         best = found.isPresent() ? found : best;
       }
     }
@@ -89,21 +91,21 @@ public final class CycleSearch {
   }
 
   /** A shortest cycle through an edge, if it is shorter than the limit. */
-  private Optional<Cycle> through(int source, int edge, int target, int limit) {
-    search++;
-    cameFrom[target] = NOWHERE;
-    seen[target] = search;
+  private Optional<Cycle> shortestThrough(int source, int edge, int target, int limit) {
+    searchId++;
+    parent[target] = NO_PARENT;
+    visitedInSearch[target] = searchId;
     queue[0] = target;
     queued = 1;
     int from = 0;
     for (int length = 1; length < limit && from < queued; length++) {
-      // what a joint leads to is as near as the joint itself
+      // Auxiliary nodes add nothing to the length of a path.
       for (int at = from; at < queued; at++) {
         if (!isTransaction(queue[at])) {
           expand(queue[at]);
         }
       }
-      if (seen[source] == search) {
+      if (visitedInSearch[source] == searchId) {
         return Optional.of(cycle(source, edge));
       }
       int end = queued;
@@ -122,16 +124,16 @@ public final class CycleSearch {
   }
 
   private void expand(int state) {
-    int end = graph.start(view.node(state) + 1);
-    for (int edge = graph.start(view.node(state)); edge < end; edge++) {
+    int end = graph.firstEdge(view.node(state) + 1);
+    for (int edge = graph.firstEdge(view.node(state)); edge < end; edge++) {
       steps++;
       int next = view.step(state, edge);
       if (next != FilteredDependencyGraph.NONE
-          && seen[next] != search
-          && components.together(state, next)) {
-        seen[next] = search;
-        cameFrom[next] = state;
-        cameBy[next] = edge;
+          && visitedInSearch[next] != searchId
+          && components.inSameComponent(state, next)) {
+        visitedInSearch[next] = searchId;
+        parent[next] = state;
+        parentEdge[next] = edge;
         queue[queued++] = next;
       }
     }
@@ -139,10 +141,10 @@ public final class CycleSearch {
 
   private Cycle cycle(int source, int firstEdge) {
     List<Cycle.Link> links = new ArrayList<>();
-    for (int state = source; cameFrom[state] != NOWHERE; state = cameFrom[state]) {
-      int before = view.node(cameFrom[state]);
+    for (int state = source; parent[state] != NO_PARENT; state = parent[state]) {
+      int before = view.node(parent[state]);
       if (graph.isTransaction(before)) {
-        links.add(link(before, cameBy[state]));
+        links.add(link(before, parentEdge[state]));
       }
     }
     links.add(link(view.node(source), firstEdge));

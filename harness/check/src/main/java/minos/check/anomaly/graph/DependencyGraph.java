@@ -5,8 +5,8 @@ import java.util.BitSet;
 
 /**
  * The dependencies between transactions as a graph: an edge means that one transaction must come
- * before the other. Besides transactions there are joints, which save edges: an edge to a joint
- * stands for edges to all that the joint leads to.
+ * before the other. Auxiliary nodes reduce the number of edges: an edge to such a node represents
+ * edges to all its successors.
  *
  * <p>An edge can be of several kinds if it needs several assumptions.
  */
@@ -23,8 +23,8 @@ public final class DependencyGraph {
   public static final int DATA = WW | WR | RW;
 
   /**
-   * A third transaction saw the first one, but read a key that it wrote from the second. In place
-   * of a key, such an edge has the step of that read.
+   * Both transactions wrote a key, and a third one saw the first but read the key from the second.
+   * Such an edge is labelled with the step of that read instead of a key.
    */
   public static final int SEEN = WW | RW;
 
@@ -34,7 +34,7 @@ public final class DependencyGraph {
   /** The first transaction completed before the second began. */
   public static final int REALTIME = 16;
 
-  private static final int KINDS = 31;
+  private static final int KIND_MASK = 31;
   private static final int KEY_SHIFT = 5;
 
   private final int transactions;
@@ -43,7 +43,7 @@ public final class DependencyGraph {
   private final int[] targets;
   private final int[] labels;
 
-  /** For a part of another graph, the number of each node there; otherwise empty. */
+  /** For a subgraph, the number of each node in the original graph; otherwise empty. */
   private final int[] originals;
 
   private DependencyGraph(Builder from, int[] originals) {
@@ -65,23 +65,23 @@ public final class DependencyGraph {
     }
   }
 
-  /** The part of this graph between some nodes, with their own numbers. */
-  public DependencyGraph part(BitSet some) {
-    int[] originals = some.stream().toArray();
+  /** The subgraph induced by the given nodes, which are renumbered. */
+  public DependencyGraph subgraph(BitSet keptNodes) {
+    int[] originals = keptNodes.stream().toArray();
     int[] numbers = new int[nodes];
     for (int number = 0; number < originals.length; number++) {
       numbers[originals[number]] = number;
     }
-    Builder part = new Builder(some.get(0, transactions).cardinality());
-    part.nodes = originals.length;
+    Builder subgraph = new Builder(keptNodes.get(0, transactions).cardinality());
+    subgraph.nodes = originals.length;
     for (int node : originals) {
       for (int edge = starts[node]; edge < starts[node + 1]; edge++) {
-        if (some.get(targets[edge])) {
-          part.edge(numbers[node], numbers[targets[edge]], kinds(edge), key(edge));
+        if (keptNodes.get(targets[edge])) {
+          subgraph.addEdge(numbers[node], numbers[targets[edge]], kinds(edge), key(edge));
         }
       }
     }
-    return new DependencyGraph(part, originals);
+    return new DependencyGraph(subgraph, originals);
   }
 
   /** The number of the transaction that a node stands for. */
@@ -101,8 +101,8 @@ public final class DependencyGraph {
     return node < transactions;
   }
 
-  /** The index of the node's first edge; its last edge is before the first one of the next node. */
-  public int start(int node) {
+  /** The index of the node's first edge; its edges end at {@code start(node + 1)}. */
+  public int firstEdge(int node) {
     return starts[node];
   }
 
@@ -112,7 +112,7 @@ public final class DependencyGraph {
 
   /** The kinds of dependency that an edge stands for; 0 if it begins at an auxiliary node. */
   int kinds(int edge) {
-    return labels[edge] & KINDS;
+    return labels[edge] & KIND_MASK;
   }
 
   /** The key that the edge refers to, if there is one. */
@@ -133,20 +133,20 @@ public final class DependencyGraph {
       nodes = transactions;
     }
 
-    public int joint() {
+    public int addAuxiliaryNode() {
       return nodes++;
     }
 
     /** Adds an edge, unless it leads from a node to itself. */
-    public void edge(int source, int target, int kinds, int key) {
+    public void addEdge(int source, int target, int kinds, int key) {
       if (source == target) {
         return;
       }
       if (size == sources.length) {
-        int longer = 2 * size;
-        sources = Arrays.copyOf(sources, longer);
-        targets = Arrays.copyOf(targets, longer);
-        labels = Arrays.copyOf(labels, longer);
+        int capacity = 2 * size;
+        sources = Arrays.copyOf(sources, capacity);
+        targets = Arrays.copyOf(targets, capacity);
+        labels = Arrays.copyOf(labels, capacity);
       }
       sources[size] = source;
       targets[size] = target;

@@ -6,22 +6,23 @@ import minos.check.anomaly.Isolation;
  * A dependency graph that shows only some kinds of edges. If anti-dependencies must not be
  * adjacent, each node has two states, for the two ways to reach it.
  *
- * @param kinds of visible edges; an edge of several kinds is visible only if all of them are
- * @param apart whether no two {@link DependencyGraph#RW} edges may be adjacent in a cycle
+ * @param kinds the visible kinds; an edge of several kinds is visible only if all of them are
+ * @param hasSnapshots whether no two {@link DependencyGraph#RW} edges may be adjacent in a cycle
  */
-public record FilteredDependencyGraph(DependencyGraph graph, int kinds, boolean apart) {
+public record FilteredDependencyGraph(DependencyGraph graph, int kinds, boolean hasSnapshots) {
   public static final int NONE = -1;
 
   /**
-   * A flag beside the kinds of edges: real time orders only the writes of each key, not whole
+   * A flag stored with the edge kinds: real time orders only the writes of each key, not whole
    * transactions.
    */
-  private static final int ONLY_WRITES_IN_TIME = 1 << 10;
+  private static final int REALTIME_WRITES_ONLY = 1 << 10;
 
   /**
-   * A flag beside the kinds of edges: a write only has to commit after the one that it overwrites.
+   * A flag stored with the edge kinds: a write only has to commit after the write that it
+   * overwrites.
    */
-  private static final int WRITES_OVERLAP = 1 << 11;
+  private static final int WRITE_CONFLICTS_ALLOWED = 1 << 11;
 
   /** Shows the edges that matter for an isolation level: a cycle of them violates it. */
   public static FilteredDependencyGraph of(DependencyGraph graph, Isolation isolation) {
@@ -33,7 +34,8 @@ public record FilteredDependencyGraph(DependencyGraph graph, int kinds, boolean 
           new FilteredDependencyGraph(
               graph, DependencyGraph.WW | DependencyGraph.WR | order, false);
       case PREFIX ->
-          new FilteredDependencyGraph(graph, DependencyGraph.DATA | order | WRITES_OVERLAP, true);
+          new FilteredDependencyGraph(
+              graph, DependencyGraph.DATA | order | WRITE_CONFLICTS_ALLOWED, true);
       case SNAPSHOT_ISOLATION ->
           new FilteredDependencyGraph(graph, DependencyGraph.DATA | order, true);
       case CURSOR_STABILITY, REPEATABLE_READ, SERIALIZABLE ->
@@ -50,36 +52,36 @@ public record FilteredDependencyGraph(DependencyGraph graph, int kinds, boolean 
   }
 
   /** A copy that also orders the versions of each key by real time. */
-  public FilteredDependencyGraph withWritesInTime() {
-    boolean isInTime = (kinds & DependencyGraph.REALTIME) != 0;
-    return isInTime
+  public FilteredDependencyGraph withRealTimeWrites() {
+    boolean hasRealTime = (kinds & DependencyGraph.REALTIME) != 0;
+    return hasRealTime
         ? this
         : new FilteredDependencyGraph(
-            graph, kinds | DependencyGraph.REALTIME | ONLY_WRITES_IN_TIME, apart);
+            graph, kinds | DependencyGraph.REALTIME | REALTIME_WRITES_ONLY, hasSnapshots);
   }
 
   /** Whether two transactions that write one key may run at the same time. */
-  public boolean letsWritesOverlap() {
-    return (kinds & WRITES_OVERLAP) != 0;
+  public boolean allowsWriteConflicts() {
+    return (kinds & WRITE_CONFLICTS_ALLOWED) != 0;
   }
 
   int states() {
-    return apart ? 2 * graph.nodes() : graph.nodes();
+    return hasSnapshots ? 2 * graph.nodes() : graph.nodes();
   }
 
   public int node(int state) {
-    return apart ? state >> 1 : state;
+    return hasSnapshots ? state >> 1 : state;
   }
 
   /** The state that an edge leads to; {@link #NONE} if it is not visible. */
   public int step(int state, int edge) {
     int edgeKinds = graph.kinds(edge);
-    boolean isHidden = edgeKinds == DependencyGraph.REALTIME && (kinds & ONLY_WRITES_IN_TIME) != 0;
+    boolean isHidden = edgeKinds == DependencyGraph.REALTIME && (kinds & REALTIME_WRITES_ONLY) != 0;
     if (isHidden || (edgeKinds & ~kinds) != 0) {
       return NONE;
     }
     int target = graph.target(edge);
-    if (!apart) {
+    if (!hasSnapshots) {
       return target;
     }
     int afterRw = state & 1;
@@ -87,28 +89,29 @@ public record FilteredDependencyGraph(DependencyGraph graph, int kinds, boolean 
       return 2 * target + afterRw;
     }
     boolean isRw = (edgeKinds & DependencyGraph.RW) != 0;
-    boolean leadsToCommit = isRw || (letsWritesOverlap() && (edgeKinds & DependencyGraph.WW) != 0);
+    boolean leadsToCommit =
+        isRw || (allowsWriteConflicts() && (edgeKinds & DependencyGraph.WW) != 0);
     return isRw && afterRw == 1 ? NONE : 2 * target + (leadsToCommit ? 1 : 0);
   }
 
   /** The state at which a transaction begins and takes its snapshot. */
-  public int begin(int transaction) {
-    return apart ? 2 * transaction : transaction;
+  public int startState(int transaction) {
+    return hasSnapshots ? 2 * transaction : transaction;
   }
 
   /** The state at which a transaction commits. */
-  public int end(int transaction) {
-    return apart ? 2 * transaction + 1 : transaction;
+  public int commitState(int transaction) {
+    return hasSnapshots ? 2 * transaction + 1 : transaction;
   }
 
   /** The commit that belongs to a snapshot; {@link #NONE} if the state is no snapshot. */
-  public int commit(int state) {
-    return apart && (state & 1) == 0 && graph.isTransaction(node(state)) ? state + 1 : NONE;
+  public int commitOfSnapshot(int state) {
+    return hasSnapshots && (state & 1) == 0 && graph.isTransaction(node(state)) ? state + 1 : NONE;
   }
 
   /** The snapshot that belongs to a commit; {@link #NONE} if the state is no commit. */
-  int snapshot(int state) {
-    return apart && (state & 1) == 1 && graph.isTransaction(node(state)) ? state - 1 : NONE;
+  int snapshotOfCommit(int state) {
+    return hasSnapshots && (state & 1) == 1 && graph.isTransaction(node(state)) ? state - 1 : NONE;
   }
 
   /**
@@ -116,7 +119,7 @@ public record FilteredDependencyGraph(DependencyGraph graph, int kinds, boolean 
    * are two; {@link #NONE} if there is none.
    */
   int stepBack(int state, int edge, int source) {
-    if (!apart) {
+    if (!hasSnapshots) {
       return step(source, edge) == state ? source : NONE;
     }
     if (step(2 * source + 1, edge) == state) {

@@ -10,7 +10,7 @@ import minos.history.Indices;
 public final class InitialTopologicalOrder {
   private final FilteredDependencyGraph view;
   private final DependencyGraph graph;
-  private final int[] wish;
+  private final int[] priorities;
 
   /** Edges by target. */
   private final Indices.Groups edges;
@@ -25,50 +25,52 @@ public final class InitialTopologicalOrder {
   /** The stack of states that wait for others, and for each the next edge to follow. */
   private final int[] path;
 
-  private final int[] next;
+  private final int[] nextEdge;
   private int depth;
 
   /**
-   * @param view without a cycle
-   * @param wish for each transaction, its preferred position
+   * Prepares the sort.
+   *
+   * @param view an acyclic graph
+   * @param priorities for each transaction, its preferred position
    */
-  public InitialTopologicalOrder(FilteredDependencyGraph view, int[] wish) {
+  public InitialTopologicalOrder(FilteredDependencyGraph view, int[] priorities) {
     this.view = view;
-    this.wish = wish;
+    this.priorities = priorities;
     graph = view.graph();
-    int size = graph.start(graph.nodes());
+    int size = graph.firstEdge(graph.nodes());
     edges = Indices.grouped(size, graph.nodes(), graph::target);
     sources = new int[size];
     for (int node = 0; node < graph.nodes(); node++) {
-      Arrays.fill(sources, graph.start(node), graph.start(node + 1), node);
+      Arrays.fill(sources, graph.firstEdge(node), graph.firstEdge(node + 1), node);
     }
     states = new int[view.states()];
     seen = new boolean[view.states()];
     path = new int[view.states()];
-    next = new int[view.states()];
+    nextEdge = new int[view.states()];
   }
 
   public int[] states() {
-    for (int transaction : Indices.sorted(wish.length, one -> wish[one])) {
-      place(view.end(transaction));
+    for (int transaction : Indices.sorted(priorities.length, one -> priorities[one])) {
+      placeAfterPredecessors(view.commitState(transaction));
     }
     for (int state = 0; state < seen.length; state++) {
-      place(state);
+      placeAfterPredecessors(state);
     }
     return states;
   }
 
-  private void place(int last) {
+  private void placeAfterPredecessors(int last) {
     enter(last);
     while (depth > 0) {
       int state = path[depth - 1];
       int node = view.node(state);
-      int at = next[state]++;
+      int at = nextEdge[state]++;
       if (at < edges.start(node + 1)) {
         enter(view.stepBack(state, edges.member(at), sources[edges.member(at)]));
       } else if (at == edges.start(node + 1)) {
-        // last of all, so that a snapshot is as new as can be
-        enter(view.snapshot(state));
+        // The snapshot comes last, so that it is as recent as possible.
+        enter(view.snapshotOfCommit(state));
       } else {
         depth--;
         states[placed++] = state;
@@ -79,7 +81,7 @@ public final class InitialTopologicalOrder {
   private void enter(int state) {
     if (state != FilteredDependencyGraph.NONE && !seen[state]) {
       seen[state] = true;
-      next[state] = edges.start(view.node(state));
+      nextEdge[state] = edges.start(view.node(state));
       path[depth++] = state;
     }
   }

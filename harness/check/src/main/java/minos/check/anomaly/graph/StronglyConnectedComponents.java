@@ -13,16 +13,16 @@ public final class StronglyConnectedComponents {
 
   private final FilteredDependencyGraph view;
   private final DependencyGraph graph;
-  private final int[] low;
-  private final int[] place;
-  private final int[] edge;
+  private final int[] lowLink;
+  private final int[] index;
+  private final int[] nextEdge;
   private final int[] path;
-  private final int[] waiting;
+  private final int[] stack;
   private int pathSize;
-  private int waitingSize;
-  private int places;
+  private int stackSize;
+  private int nextIndex;
 
-  /** The component of each state; {@link #UNSEEN} if it has no other state. */
+  /** The component of each state; {@link #UNSEEN} if the state is alone in its component. */
   private final int[] component;
 
   private final List<int[]> cyclic = new ArrayList<>();
@@ -31,20 +31,20 @@ public final class StronglyConnectedComponents {
     this.view = view;
     graph = view.graph();
     int states = view.states();
-    low = new int[states];
-    place = new int[states];
-    edge = new int[states];
+    lowLink = new int[states];
+    index = new int[states];
+    nextEdge = new int[states];
     path = new int[states];
-    waiting = new int[states];
+    stack = new int[states];
     component = new int[states];
-    Arrays.fill(place, UNSEEN);
+    Arrays.fill(index, UNSEEN);
     Arrays.fill(component, UNSEEN);
   }
 
   public static StronglyConnectedComponents of(FilteredDependencyGraph view) {
     StronglyConnectedComponents components = new StronglyConnectedComponents(view);
     for (int state = 0; state < view.states(); state++) {
-      if (components.place[state] == UNSEEN) {
+      if (components.index[state] == UNSEEN) {
         components.visit(state);
       }
     }
@@ -57,7 +57,7 @@ public final class StronglyConnectedComponents {
   }
 
   /** Whether two different states are in the same component. */
-  boolean together(int one, int other) {
+  boolean inSameComponent(int one, int other) {
     return component[one] != UNSEEN && component[one] == component[other];
   }
 
@@ -65,51 +65,51 @@ public final class StronglyConnectedComponents {
     enter(root);
     while (pathSize > 0) {
       int state = path[pathSize - 1];
-      if (edge[state] == graph.start(view.node(state) + 1)) {
+      if (nextEdge[state] == graph.firstEdge(view.node(state) + 1)) {
         pathSize--;
         leave(state);
         continue;
       }
-      int next = view.step(state, edge[state]++);
+      int next = view.step(state, nextEdge[state]++);
       if (next == FilteredDependencyGraph.NONE) {
         continue;
       }
-      if (place[next] == UNSEEN) {
+      if (index[next] == UNSEEN) {
         enter(next);
       } else {
-        low[state] = Math.min(low[state], low[next]);
+        lowLink[state] = Math.min(lowLink[state], lowLink[next]);
       }
     }
   }
 
   private void enter(int state) {
-    place[state] = places;
-    low[state] = places++;
-    edge[state] = graph.start(view.node(state));
+    index[state] = nextIndex;
+    lowLink[state] = nextIndex++;
+    nextEdge[state] = graph.firstEdge(view.node(state));
     path[pathSize++] = state;
-    waiting[waitingSize++] = state;
+    stack[stackSize++] = state;
   }
 
   private void leave(int state) {
     if (pathSize > 0) {
       int parent = path[pathSize - 1];
-      low[parent] = Math.min(low[parent], low[state]);
+      lowLink[parent] = Math.min(lowLink[parent], lowLink[state]);
     }
-    if (low[state] != place[state]) {
+    if (lowLink[state] != index[state]) {
       return;
     }
-    int from = waitingSize;
+    int from = stackSize;
     do {
       from--;
-      low[waiting[from]] = Integer.MAX_VALUE;
-    } while (waiting[from] != state);
-    if (waitingSize - from > 1) {
-      int[] members = Arrays.copyOfRange(waiting, from, waitingSize);
+      lowLink[stack[from]] = Integer.MAX_VALUE;
+    } while (stack[from] != state);
+    if (stackSize - from > 1) {
+      int[] members = Arrays.copyOfRange(stack, from, stackSize);
       for (int member : members) {
         component[member] = cyclic.size();
       }
       cyclic.add(members);
     }
-    waitingSize = from;
+    stackSize = from;
   }
 }

@@ -18,10 +18,10 @@ import minos.check.anomaly.transaction.Transactions;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An order of commits that satisfies an isolation level, or the reason why there is none. For
- * transactions whose dependencies alone show no anomaly.
+ * An order of commits that satisfies an isolation level, or the reason why there is none. Used when
+ * the dependencies alone show no anomaly.
  *
- * @param events as {@link CommitOrderCheck} takes them; null if none were found
+ * @param events the order in the format of {@link CommitOrderCheck}; null if no order was found
  * @param contradiction null unless there is no order
  */
 @SuppressWarnings("ArrayRecordComponent") // never compared
@@ -30,28 +30,36 @@ public record CommitOrder(
   static final CommitOrder NOT_FOUND = new CommitOrder(null, null);
 
   /**
-   * @param retreatsMax contradictions after which to give up
+   * Searches for an order of commits.
+   *
+   * @param maxBacktracks how often to backtrack before giving up
    */
   public static CommitOrder search(
       Transactions transactions,
       Isolation isolation,
       DependencyFinder.Result dependencies,
-      int retreatsMax,
-      BooleanSupplier isOver) {
+      int maxBacktracks,
+      BooleanSupplier isTimedOut) {
     FilteredDependencyGraph view = FilteredDependencyGraph.of(dependencies.graph(), isolation);
-    return search(transactions, view, keys(isolation.level(), dependencies), retreatsMax, isOver);
+    return search(
+        transactions,
+        view,
+        relevantWrites(isolation.level(), dependencies),
+        maxBacktracks,
+        isTimedOut);
   }
 
   private static CommitOrder search(
       Transactions transactions,
       FilteredDependencyGraph view,
       List<UnorderedWrites> keys,
-      int retreatsMax,
-      BooleanSupplier isOver) {
-    int[] wish = transactions.all().stream().mapToInt(RecordedTransaction::completed).toArray();
+      int maxBacktracks,
+      BooleanSupplier isTimedOut) {
+    int[] priorities =
+        transactions.all().stream().mapToInt(RecordedTransaction::completed).toArray();
     return keys.isEmpty()
-        ? of(view, new InitialTopologicalOrder(view, wish).states())
-        : new OrderSearch(view, wish, keys, retreatsMax, isOver).search();
+        ? of(view, new InitialTopologicalOrder(view, priorities).states())
+        : new OrderSearch(view, priorities, keys, maxBacktracks, isTimedOut).search();
   }
 
   static CommitOrder of(FilteredDependencyGraph view, int[] states) {
@@ -66,7 +74,8 @@ public record CommitOrder(
    * Returns the writes of unknown order, for each key where that order matters to the isolation
    * level.
    */
-  private static List<UnorderedWrites> keys(Level level, DependencyFinder.Result dependencies) {
+  private static List<UnorderedWrites> relevantWrites(
+      Level level, DependencyFinder.Result dependencies) {
     return switch (level) {
       case READ_UNCOMMITTED, READ_COMMITTED, READ_ATOMIC, CAUSAL -> List.of();
       case SNAPSHOT_ISOLATION -> dependencies.unordered();
@@ -83,29 +92,34 @@ public record CommitOrder(
    * all transactions must be in real-time order, then only the writes, for stores whose replicas
    * return old values.
    */
-  public static Optional<int[]> ofStronger(
+  public static Optional<int[]> searchStronger(
       Transactions transactions,
       Isolation isolation,
       DependencyFinder.Result dependencies,
-      BooleanSupplier isOver) {
-    if (keys(isolation.level(), dependencies).isEmpty()) {
+      BooleanSupplier isTimedOut) {
+    if (relevantWrites(isolation.level(), dependencies).isEmpty()) {
       return Optional.empty();
     }
-    Isolation inTime = new Isolation(isolation.level(), Isolation.Order.REALTIME);
-    DependencyFinder.Result all =
-        isolation.equals(inTime) ? dependencies : DependencyFinder.of(transactions, inTime);
+    Isolation realTimeModel = new Isolation(isolation.level(), Isolation.Order.REALTIME);
+    DependencyFinder.Result realTimeDependencies =
+        isolation.equals(realTimeModel)
+            ? dependencies
+            : DependencyFinder.of(transactions, realTimeModel);
     Set<FilteredDependencyGraph> stronger = new LinkedHashSet<>();
-    stronger.add(FilteredDependencyGraph.of(all.graph(), Isolation.STRICT_SERIALIZABLE));
-    stronger.add(FilteredDependencyGraph.of(all.graph(), inTime));
-    stronger.add(FilteredDependencyGraph.of(all.graph(), isolation).withWritesInTime());
-    stronger.remove(FilteredDependencyGraph.of(all.graph(), isolation));
+    stronger.add(
+        FilteredDependencyGraph.of(realTimeDependencies.graph(), Isolation.STRICT_SERIALIZABLE));
+    stronger.add(FilteredDependencyGraph.of(realTimeDependencies.graph(), realTimeModel));
+    stronger.add(
+        FilteredDependencyGraph.of(realTimeDependencies.graph(), isolation).withRealTimeWrites());
+    stronger.remove(FilteredDependencyGraph.of(realTimeDependencies.graph(), isolation));
     for (FilteredDependencyGraph view : stronger) {
       if (StronglyConnectedComponents.of(view).cyclic().isEmpty()) {
         List<UnorderedWrites> keys =
-            keys(view.apart() ? isolation.level() : Level.SERIALIZABLE, all);
-        CommitOrder order = search(transactions, view, keys, transactions.size(), isOver);
+            relevantWrites(
+                view.hasSnapshots() ? isolation.level() : Level.SERIALIZABLE, realTimeDependencies);
+        CommitOrder order = search(transactions, view, keys, transactions.size(), isTimedOut);
         if (order.events != null) {
-          boolean needsSnapshots = isolation.level().hasSnapshots() && !view.apart();
+          boolean needsSnapshots = isolation.level().hasSnapshots() && !view.hasSnapshots();
           return Optional.of(needsSnapshots ? withSnapshots(order.events) : order.events);
         }
       }

@@ -15,9 +15,9 @@ import minos.check.anomaly.transaction.Transactions;
 /**
  * Replays transactions in a given order and applies the commit test of an isolation level to each
  * (Crooks et al. 2017). Independent of how the order was found: no history is valid unless this
- * accepts an order for it. Read atomic and causal consistency have no such test: here they are held
- * to that of serializability, and {@link minos.check.anomaly.checker.VisibilityCheck} decides the
- * rest.
+ * class accepts an order for it. Read atomic and causal consistency have no such test: this class
+ * applies the test of serializability, and {@link minos.check.anomaly.checker.VisibilityCheck}
+ * decides the remaining cases.
  */
 public final class CommitOrderCheck {
   private static final int NOBODY = -1;
@@ -34,11 +34,11 @@ public final class CommitOrderCheck {
   private final int[] registers;
   private final int[] initials;
 
-  /** For read committed: each register with each value that it ever had. */
-  private final Set<Long> known = new HashSet<>();
+  /** For read committed: all pairs of a register and a value that it ever had. */
+  private final Set<Long> committedValues = new HashSet<>();
 
   /** For each key, the number of the last commit that wrote it. */
-  private final int[] written;
+  private final int[] lastCommitByKey;
 
   /** For each transaction, the number of committed transactions that completed before it began. */
   private final int[] completedBefore;
@@ -46,19 +46,21 @@ public final class CommitOrderCheck {
   /** Committed transactions in order of completion. */
   private final int[] byCompletion;
 
-  private final boolean[] done;
-  private final int[] begun;
-  private int completed;
+  private final boolean[] isReplayed;
+  private final int[] snapshotAt;
+  private int replayedPrefix;
   private int commits;
 
   /** The last committed transaction of each process. */
-  private final Map<Integer, Integer> latest = new HashMap<>();
+  private final Map<Integer, Integer> lastByProcess = new HashMap<>();
 
-  private final int[] processBefore;
+  private final int[] previousInProcess;
 
   /**
-   * @param seen whether a transaction of unknown outcome committed, unless dirty reads are allowed;
-   *     all others did not
+   * Prepares a replay.
+   *
+   * @param seen whether a transaction of unknown outcome committed; ignored if dirty reads are
+   *     allowed. All other such transactions count as aborted
    */
   public CommitOrderCheck(Transactions transactions, Isolation isolation, IntPredicate seen) {
     this.transactions = transactions;
@@ -66,44 +68,44 @@ public final class CommitOrderCheck {
     steps = transactions.steps();
     int size = transactions.size();
     committed = new boolean[size];
-    for (int number = 0; number < size; number++) {
+    for (int transaction = 0; transaction < size; transaction++) {
       boolean isSeen =
           isolation.level() != Level.READ_UNCOMMITTED
-              && !transactions.isAborted(number)
-              && seen.test(number);
-      committed[number] = transactions.isCommitted(number) || isSeen;
+              && !transactions.isAborted(transaction)
+              && seen.test(transaction);
+      committed[transaction] = transactions.isCommitted(transaction) || isSeen;
     }
     lists = new CommittedLists(transactions);
     registers = new int[transactions.areLists() ? 0 : transactions.keys()];
     Arrays.setAll(registers, transactions::initial);
     initials = registers.clone();
-    written = new int[transactions.keys()];
-    done = new boolean[size];
-    begun = new int[size];
+    lastCommitByKey = new int[transactions.keys()];
+    isReplayed = new boolean[size];
+    snapshotAt = new int[size];
     byCompletion = transactions.byCompletion();
     completedBefore = new int[isolation.order() == Order.REALTIME ? size : 0];
-    processBefore = new int[isolation.order() == Order.SESSION ? size : 0];
-    noteTime();
-    noteProcesses();
+    previousInProcess = new int[isolation.order() == Order.SESSION ? size : 0];
+    indexRealTime();
+    indexProcesses();
   }
 
-  private void noteTime() {
+  private void indexRealTime() {
     int ended = 0;
-    for (int number = 0; number < completedBefore.length; number++) {
+    for (int transaction = 0; transaction < completedBefore.length; transaction++) {
       while (ended < byCompletion.length
-          && transactions.completed(byCompletion[ended]) < transactions.invoked(number)) {
+          && transactions.completed(byCompletion[ended]) < transactions.invoked(transaction)) {
         ended++;
       }
-      completedBefore[number] = ended;
+      completedBefore[transaction] = ended;
     }
   }
 
-  private void noteProcesses() {
+  private void indexProcesses() {
     Map<Integer, Integer> before = new HashMap<>();
-    for (int number = 0; number < processBefore.length; number++) {
-      if (committed[number]) {
-        Integer last = before.put(transactions.process(number), number);
-        processBefore[number] = last == null ? NOBODY : last;
+    for (int transaction = 0; transaction < previousInProcess.length; transaction++) {
+      if (committed[transaction]) {
+        Integer last = before.put(transactions.process(transaction), transaction);
+        previousInProcess[transaction] = last == null ? NOBODY : last;
       }
     }
   }
@@ -114,51 +116,52 @@ public final class CommitOrderCheck {
    * @param events transactions in order of commit; at levels with snapshots each twice: 2n when
    *     transaction n takes its snapshot, 2n + 1 when it commits; aborted ones are ignored
    */
-  public boolean pass(int[] events) {
-    boolean twice = isolation.level().hasSnapshots();
+  public boolean replay(int[] events) {
+    boolean hasSnapshots = isolation.level().hasSnapshots();
     for (int event : events) {
-      int number = twice ? event >> 1 : event;
-      if (!committed[number]) {
+      int transaction = hasSnapshots ? event >> 1 : event;
+      if (!committed[transaction]) {
         continue;
       }
-      if (done[number]) {
+      if (isReplayed[transaction]) {
         return false;
       }
-      if ((!twice || (event & 1) == 0) && !begins(number)) {
+      if ((!hasSnapshots || (event & 1) == 0) && !tryBegin(transaction)) {
         return false;
       }
-      if ((!twice || (event & 1) == 1) && !commits(number)) {
+      if ((!hasSnapshots || (event & 1) == 1) && !tryCommit(transaction)) {
         return false;
       }
     }
-    return Arrays.equals(committed, done)
+    return Arrays.equals(committed, isReplayed)
         && (isolation.level() != Level.READ_UNCOMMITTED || areReadsInOrder());
   }
 
-  private boolean begins(int number) {
-    begun[number] = commits + 1;
+  private boolean tryBegin(int transaction) {
+    snapshotAt[transaction] = commits + 1;
     boolean inOrder =
         switch (isolation.order()) {
           case NONE -> true;
           case SESSION ->
-              latest.getOrDefault(transactions.process(number), NOBODY) == processBefore[number];
-          case REALTIME -> completed >= completedBefore[number];
+              lastByProcess.getOrDefault(transactions.process(transaction), NOBODY)
+                  == previousInProcess[transaction];
+          case REALTIME -> replayedPrefix >= completedBefore[transaction];
         };
     return inOrder
         && (isolation.level() == Level.READ_UNCOMMITTED
-            || areReadsRight(number, isolation.level().readsAnyVersion()));
+            || areReadsRight(transaction, isolation.level().readsAnyVersion()));
   }
 
-  private boolean areReadsRight(int number, boolean mayBeOld) {
-    int first = steps.start(number);
-    for (int step = first; step < steps.start(number + 1); step++) {
+  private boolean areReadsRight(int transaction, boolean mayBeOld) {
+    int first = steps.start(transaction);
+    for (int step = first; step < steps.start(transaction + 1); step++) {
       if (steps.reads(step)) {
-        int[] own = own(first, step);
+        int[] ownWrites = ownWrites(first, step);
         boolean anyVersion = mayBeOld && !isCursor(step);
         boolean isRight =
             transactions.areLists()
-                ? isListRight(steps.value(step), steps.key(step), own, anyVersion)
-                : isValueRight(steps.value(step), steps.key(step), own, anyVersion);
+                ? isListRight(steps.value(step), steps.key(step), ownWrites, anyVersion)
+                : isValueRight(steps.value(step), steps.key(step), ownWrites, anyVersion);
         if (!isRight) {
           return false;
         }
@@ -180,25 +183,26 @@ public final class CommitOrderCheck {
    * @param anyVersion whether it may also have found an earlier version, or only some of the own
    *     appends
    */
-  private boolean isListRight(int read, int key, int[] own, boolean anyVersion) {
+  private boolean isListRight(int read, int key, int[] ownWrites, boolean anyVersion) {
     int size = lists.size(key);
     if (!anyVersion) {
-      return lists.isJoined(read, key, size, own);
+      return lists.isPrefixPlus(read, key, size, ownWrites);
     }
-    int more = lists.length(read) - size;
-    return more <= 0
-        ? lists.was(read, key)
-        : more <= own.length && lists.isJoined(read, key, size, Arrays.copyOf(own, more));
+    int extraElements = lists.length(read) - size;
+    return extraElements <= 0
+        ? lists.wasCommitted(read, key)
+        : extraElements <= ownWrites.length
+            && lists.isPrefixPlus(read, key, size, Arrays.copyOf(ownWrites, extraElements));
   }
 
-  /** Likewise for a register. */
-  private boolean isValueRight(int read, int key, int[] own, boolean anyVersion) {
+  /** Like {@link #isListRight}, for a register. */
+  private boolean isValueRight(int read, int key, int[] ownWrites, boolean anyVersion) {
     if (!anyVersion) {
-      return read == (own.length == 0 ? registers[key] : own[own.length - 1]);
+      return read == (ownWrites.length == 0 ? registers[key] : ownWrites[ownWrites.length - 1]);
     }
     return read == initials[key]
-        || Arrays.stream(own).anyMatch(value -> value == read)
-        || known.contains(pair(key, read));
+        || Arrays.stream(ownWrites).anyMatch(value -> value == read)
+        || committedValues.contains(pair(key, read));
   }
 
   private static long pair(int key, int value) {
@@ -206,51 +210,53 @@ public final class CommitOrderCheck {
   }
 
   /** The values that a transaction wrote to the key of a step before that step. */
-  private int[] own(int first, int step) {
+  private int[] ownWrites(int first, int step) {
     int size = steps.writesBefore(step);
     if (size == 0) {
       return NO_VALUES;
     }
-    int[] own = new int[size];
+    int[] ownWrites = new int[size];
     int key = steps.key(step);
     int next = 0;
     for (int at = first; at < step; at++) {
       if (steps.writes(at, key)) {
-        own[next++] = steps.value(at);
+        ownWrites[next++] = steps.value(at);
       }
     }
-    return own;
+    return ownWrites;
   }
 
-  private boolean commits(int number) {
+  private boolean tryCommit(int transaction) {
     boolean mayOverlap = isolation.level() == Level.PREFIX;
-    // A list that was read with own appends shows where they are in the end.
-    if (begun[number] == 0
-        || (mayOverlap && transactions.areLists() && !areReadsRight(number, true))) {
+    // A read that includes the transaction's own appends fixes their final position in the list.
+    if (snapshotAt[transaction] == 0
+        || (mayOverlap && transactions.areLists() && !areReadsRight(transaction, true))) {
       return false;
     }
     commits++;
-    int end = steps.start(number + 1);
-    for (int step = steps.start(number); step < end; step++) {
+    int end = steps.start(transaction + 1);
+    for (int step = steps.start(transaction); step < end; step++) {
       int key = steps.key(step);
       if (steps.reads(step)) {
         continue;
       }
-      if (!mayOverlap && written[key] >= begun[number] && written[key] < commits) {
+      if (!mayOverlap
+          && lastCommitByKey[key] >= snapshotAt[transaction]
+          && lastCommitByKey[key] < commits) {
         return false; // somebody else wrote it after the snapshot
       }
-      written[key] = commits;
+      lastCommitByKey[key] = commits;
       write(key, steps.value(step));
     }
-    for (int step = steps.start(number); step < end; step++) {
+    for (int step = steps.start(transaction); step < end; step++) {
       publish(steps.key(step));
     }
-    done[number] = true;
+    isReplayed[transaction] = true;
     if (isolation.order() == Order.SESSION) {
-      latest.put(transactions.process(number), number);
+      lastByProcess.put(transactions.process(transaction), transaction);
     }
-    while (completed < byCompletion.length && done[byCompletion[completed]]) {
-      completed++;
+    while (replayedPrefix < byCompletion.length && isReplayed[byCompletion[replayedPrefix]]) {
+      replayedPrefix++;
     }
     return true;
   }
@@ -263,12 +269,12 @@ public final class CommitOrderCheck {
     }
   }
 
-  /** Shows others what a transaction wrote to a key. */
+  /** Makes a transaction's writes to a key visible to other transactions. */
   private void publish(int key) {
     if (transactions.areLists()) {
       lists.publish(key);
     } else if (isolation.level().readsAnyVersion()) {
-      known.add(pair(key, registers[key]));
+      committedValues.add(pair(key, registers[key]));
     }
   }
 
@@ -277,25 +283,25 @@ public final class CommitOrderCheck {
    * ones in order and without gaps.
    */
   private boolean areReadsInOrder() {
-    Map<Long, Integer> others = new HashMap<>();
-    for (int number = 0; number < committed.length; number++) {
-      for (int step = steps.start(number); step < steps.start(number + 1); step++) {
-        if (!steps.reads(step) && (!transactions.areLists() || !committed[number])) {
-          others.merge(pair(steps.key(step), steps.value(step)), 1, Integer::sum);
+    Map<Long, Integer> otherWrites = new HashMap<>();
+    for (int transaction = 0; transaction < committed.length; transaction++) {
+      for (int step = steps.start(transaction); step < steps.start(transaction + 1); step++) {
+        if (!steps.reads(step) && (!transactions.areLists() || !committed[transaction])) {
+          otherWrites.merge(pair(steps.key(step), steps.value(step)), 1, Integer::sum);
         }
       }
     }
     for (int step = 0; step < steps.size(); step++) {
-      if (steps.reads(step) && !isInOrder(steps.key(step), steps.value(step), others)) {
+      if (steps.reads(step) && !isInOrder(steps.key(step), steps.value(step), otherWrites)) {
         return false;
       }
     }
     return true;
   }
 
-  private boolean isInOrder(int key, int read, Map<Long, Integer> others) {
+  private boolean isInOrder(int key, int read, Map<Long, Integer> otherWrites) {
     if (!transactions.areLists()) {
-      return read == initials[key] || others.containsKey(pair(key, read));
+      return read == initials[key] || otherWrites.containsKey(pair(key, read));
     }
     if (lists.length(read) == 0) {
       return true;
@@ -306,7 +312,7 @@ public final class CommitOrderCheck {
       long one = pair(key, element);
       if (at < lists.size(key) && lists.element(key, at) == element) {
         at++;
-      } else if (used.merge(one, 1, Integer::sum) > others.getOrDefault(one, 0)) {
+      } else if (used.merge(one, 1, Integer::sum) > otherWrites.getOrDefault(one, 0)) {
         return false;
       }
     }

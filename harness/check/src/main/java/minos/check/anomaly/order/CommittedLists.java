@@ -19,14 +19,12 @@ final class CommittedLists {
   private final int[] elements;
 
   /** For each element, the number of the list that ends with it, if it is known; otherwise 0. */
-  private final int[] lists;
+  private final int[] prefixIds;
 
   /** For each element, whether the list ended with it after some commit. */
   private final boolean[] wasLast;
 
-  /**
-   * @param transactions if they use registers, there are no lists, and nothing may be asked
-   */
+  /** Creates empty lists. If the transactions use registers, no method may be called. */
   CommittedLists(Transactions transactions) {
     values = transactions.values();
     lengths = transactions.areLists() ? values.lengths() : new int[0];
@@ -41,7 +39,7 @@ final class CommittedLists {
     }
     sizes = new int[transactions.keys()];
     elements = new int[starts[transactions.keys()]];
-    lists = new int[elements.length];
+    prefixIds = new int[elements.length];
     wasLast = new boolean[elements.length];
   }
 
@@ -69,51 +67,52 @@ final class CommittedLists {
   }
 
   /** Whether a list was the value of the key at some time. */
-  boolean was(int list, int key) {
+  boolean wasCommitted(int list, int key) {
     int length = lengths[list];
     return length <= sizes[key]
         && (length == 0 || wasLast[starts[key] + length - 1])
-        && isJoined(list, key, length, new int[0]);
+        && isPrefixPlus(list, key, length, new int[0]);
   }
 
-  /** Whether a list consists of the first elements of the key's list and then of some others. */
-  boolean isJoined(int list, int key, int first, int[] others) {
+  /** Whether a list consists of a prefix of the key's list, followed by the given elements. */
+  boolean isPrefixPlus(int list, int key, int prefixLength, int[] suffix) {
     int length = lengths[list];
-    if (length != first + others.length) {
+    if (length != prefixLength + suffix.length) {
       return false;
     }
     int start = starts[key];
     int rest = list;
-    int left = length;
-    for (; left > 2; left--) {
-      if (left <= first && lists[start + left - 1] != 0) {
-        return lists[start + left - 1] == rest && note(list, key, first, length);
+    int remaining = length;
+    for (; remaining > 2; remaining--) {
+      if (remaining <= prefixLength && prefixIds[start + remaining - 1] != 0) {
+        return prefixIds[start + remaining - 1] == rest
+            && rememberPrefix(list, key, prefixLength, length);
       }
-      if (values.last(rest) != expected(start, left, first, others)) {
+      if (values.last(rest) != expected(start, remaining, prefixLength, suffix)) {
         return false;
       }
       rest = values.withoutLast(rest);
     }
     boolean isEqual =
-        switch (left) {
+        switch (remaining) {
           case 0 -> true;
-          case 1 -> values.last(rest) == expected(start, 1, first, others);
+          case 1 -> values.last(rest) == expected(start, 1, prefixLength, suffix);
           default ->
-              values.first(rest) == expected(start, 1, first, others)
-                  && values.second(rest) == expected(start, 2, first, others);
+              values.first(rest) == expected(start, 1, prefixLength, suffix)
+                  && values.second(rest) == expected(start, 2, prefixLength, suffix);
         };
-    return isEqual && note(list, key, first, length);
+    return isEqual && rememberPrefix(list, key, prefixLength, length);
   }
 
   /** The element at a place, counted from 1. */
-  private int expected(int start, int place, int first, int[] others) {
-    return place <= first ? elements[start + place - 1] : others[place - first - 1];
+  private int expected(int start, int place, int prefixLength, int[] suffix) {
+    return place <= prefixLength ? elements[start + place - 1] : suffix[place - prefixLength - 1];
   }
 
-  /** Remembers the number of a list that is equal to the beginning of the key's list. */
-  private boolean note(int list, int key, int first, int length) {
-    if (length == first && length > 0) {
-      lists[starts[key] + length - 1] = list;
+  /** Remembers the number of a list that equals a prefix of the key's list; always returns true. */
+  private boolean rememberPrefix(int list, int key, int prefixLength, int length) {
+    if (length == prefixLength && length > 0) {
+      prefixIds[starts[key] + length - 1] = list;
     }
     return true;
   }

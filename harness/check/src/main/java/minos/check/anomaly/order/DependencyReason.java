@@ -11,11 +11,12 @@ import java.util.Set;
 /**
  * The reason for a dependency that does not follow directly from the reads.
  *
- * @param guesses of the search, by number
- * @param transactions that show it, without duplicates
- * @param others further reasons that it relies on
+ * @param guesses the numbers of the search's guesses that it relies on
+ * @param transactions the transactions involved, without duplicates
+ * @param premises further reasons that it relies on
  */
-record DependencyReason(BitSet guesses, List<Integer> transactions, List<DependencyReason> others) {
+record DependencyReason(
+    BitSet guesses, List<Integer> transactions, List<DependencyReason> premises) {
 
   static DependencyReason guess(int guess) {
     BitSet guesses = new BitSet();
@@ -23,29 +24,29 @@ record DependencyReason(BitSet guesses, List<Integer> transactions, List<Depende
     return new DependencyReason(guesses, List.of(), List.of());
   }
 
-  static DependencyReason of(List<Integer> transactions, List<DependencyReason> others) {
+  static DependencyReason of(List<Integer> transactions, List<DependencyReason> premises) {
     BitSet guesses = new BitSet();
-    others.forEach(other -> guesses.or(other.guesses));
-    return new DependencyReason(guesses, transactions, others);
+    premises.forEach(other -> guesses.or(other.guesses));
+    return new DependencyReason(guesses, transactions, premises);
   }
 
-  /** A copy without one of the assumptions. */
+  /** A copy without one of the guesses. */
   DependencyReason without(int guess) {
-    BitSet less = (BitSet) guesses.clone();
-    less.clear(guess);
-    return new DependencyReason(less, transactions, others);
+    BitSet remaining = (BitSet) guesses.clone();
+    remaining.clear(guess);
+    return new DependencyReason(remaining, transactions, premises);
   }
 
   /** All transactions that the reason depends on, directly or indirectly. */
   Set<Integer> involved() {
     Set<Integer> involved = new HashSet<>();
-    Set<DependencyReason> known = Collections.newSetFromMap(new IdentityHashMap<>());
+    Set<DependencyReason> visited = Collections.newSetFromMap(new IdentityHashMap<>());
     List<DependencyReason> open = new ArrayList<>(List.of(this));
     while (!open.isEmpty()) {
       DependencyReason cause = open.removeLast();
-      if (known.add(cause)) {
+      if (visited.add(cause)) {
         involved.addAll(cause.transactions);
-        open.addAll(cause.others);
+        open.addAll(cause.premises);
       }
     }
     return involved;

@@ -23,45 +23,47 @@ final class DynamicTopologicalOrder {
   private final DependencyGraph graph;
 
   /** The position of each state, and the state at each position. */
-  private final int[] places;
+  private final int[] positions;
 
   private final int[] states;
 
   /** For each state, its latest added edge; null if it has none. */
-  private final @Nullable Edge[] newest;
+  private final @Nullable Edge[] newestEdge;
 
   private final List<Edge> added = new ArrayList<>();
 
-  private final int[] reached;
-  private final int[] cameFrom;
-  private final @Nullable Edge[] cameBy;
+  private final int[] visitedInSearch;
+  private final int[] parent;
+  private final @Nullable Edge[] parentEdge;
   private final int[] stack;
-  private int searches;
+  private int searchId;
 
   /** An added edge, and the one that was added to the same source before it. */
   private record Edge(int source, int target, DependencyReason cause, @Nullable Edge older) {}
 
   /**
-   * @param view without a cycle
-   * @param wish preferred position of each transaction; joints have none
+   * Computes the initial order.
+   *
+   * @param view an acyclic graph
+   * @param priorities the preferred position of each transaction; auxiliary nodes have none
    */
-  DynamicTopologicalOrder(FilteredDependencyGraph view, int[] wish) {
+  DynamicTopologicalOrder(FilteredDependencyGraph view, int[] priorities) {
     this.view = view;
     graph = view.graph();
-    states = new InitialTopologicalOrder(view, wish).states();
-    places = new int[states.length];
-    for (int place = 0; place < states.length; place++) {
-      places[states[place]] = place;
+    states = new InitialTopologicalOrder(view, priorities).states();
+    positions = new int[states.length];
+    for (int position = 0; position < states.length; position++) {
+      positions[states[position]] = position;
     }
-    newest = new Edge[states.length];
-    reached = new int[states.length];
-    cameFrom = new int[states.length];
-    cameBy = new Edge[states.length];
+    newestEdge = new Edge[states.length];
+    visitedInSearch = new int[states.length];
+    parent = new int[states.length];
+    parentEdge = new Edge[states.length];
     stack = new int[states.length];
   }
 
-  int place(int state) {
-    return places[state];
+  int position(int state) {
+    return positions[state];
   }
 
   int[] states() {
@@ -69,7 +71,7 @@ final class DynamicTopologicalOrder {
   }
 
   /** The number of added edges, for {@link #shrinkTo}. */
-  int size() {
+  int addedEdges() {
     return added.size();
   }
 
@@ -77,25 +79,25 @@ final class DynamicTopologicalOrder {
   void shrinkTo(int size) {
     while (added.size() > size) {
       Edge edge = added.removeLast();
-      newest[edge.source] = edge.older;
+      newestEdge[edge.source] = edge.older;
     }
   }
 
   /** Whether an edge would close a cycle. */
-  boolean closes(int source, int target) {
-    return places[target] <= places[source] && reaches(target, source);
+  boolean wouldCloseCycle(int source, int target) {
+    return positions[target] <= positions[source] && searchPath(target, source);
   }
 
-  /** The reason for the cycle that {@link #closes} found last. */
+  /** The reason for the cycle that {@link #wouldCloseCycle} found last. */
   DependencyReason causeOfCycle(int source) {
     List<Integer> transactions = new ArrayList<>();
     List<DependencyReason> others = new ArrayList<>();
-    for (int state = source; state != NOBODY; state = cameFrom[state]) {
+    for (int state = source; state != NOBODY; state = parent[state]) {
       int node = view.node(state);
       if (graph.isTransaction(node) && !transactions.contains(node)) {
         transactions.add(node);
       }
-      Edge edge = cameBy[state];
+      Edge edge = parentEdge[state];
       if (edge != null) {
         others.add(edge.cause);
       }
@@ -106,26 +108,26 @@ final class DynamicTopologicalOrder {
   /**
    * Adds an edge, which must not close a cycle.
    *
-   * @param moved receives each state that moved back
+   * @param onMoved receives each state that moved to a later position
    */
-  void add(int source, int target, DependencyReason cause, IntConsumer moved) {
-    if (places[target] < places[source]) {
-      reaches(target, source);
-      move(places[target], places[source], moved);
+  void add(int source, int target, DependencyReason cause, IntConsumer onMoved) {
+    if (positions[target] < positions[source]) {
+      searchPath(target, source);
+      move(positions[target], positions[source], onMoved);
     }
-    added.add(new Edge(source, target, cause, newest[source]));
-    newest[source] = added.getLast();
+    added.add(new Edge(source, target, cause, newestEdge[source]));
+    newestEdge[source] = added.getLast();
   }
 
   /**
    * Reorders the states between two positions, so that those found by the last search come last.
    */
-  private void move(int from, int to, IntConsumer moved) {
+  private void move(int from, int to, IntConsumer onMoved) {
     int size = 0;
     int next = from;
-    for (int place = from; place <= to; place++) {
-      int state = states[place];
-      if (reached[state] == searches) {
+    for (int position = from; position <= to; position++) {
+      int state = states[position];
+      if (visitedInSearch[state] == searchId) {
         stack[size++] = state;
       } else {
         put(state, next++);
@@ -133,23 +135,23 @@ final class DynamicTopologicalOrder {
     }
     for (int at = 0; at < size; at++) {
       put(stack[at], next++);
-      moved.accept(stack[at]);
+      onMoved.accept(stack[at]);
     }
   }
 
-  private void put(int state, int place) {
-    states[place] = state;
-    places[state] = place;
+  private void put(int state, int position) {
+    states[position] = state;
+    positions[state] = position;
   }
 
   /** Whether a path leads to the goal; marks all states on the way. */
-  private boolean reaches(int from, int goal) {
-    searches++;
-    int limit = places[goal];
+  private boolean searchPath(int from, int goal) {
+    searchId++;
+    int limit = positions[goal];
     int size = 0;
-    reached[from] = searches;
-    cameFrom[from] = NOBODY;
-    cameBy[from] = null;
+    visitedInSearch[from] = searchId;
+    parent[from] = NOBODY;
+    parentEdge[from] = null;
     stack[size++] = from;
     while (size > 0) {
       int state = stack[--size];
@@ -157,25 +159,27 @@ final class DynamicTopologicalOrder {
       if (state == goal) {
         return true;
       }
-      int end = graph.start(view.node(state) + 1);
-      for (int edge = graph.start(view.node(state)); edge < end; edge++) {
-        size = reach(view.step(state, edge), state, null, limit, size);
+      int end = graph.firstEdge(view.node(state) + 1);
+      for (int edge = graph.firstEdge(view.node(state)); edge < end; edge++) {
+        size = pushIfUnvisited(view.step(state, edge), state, null, limit, size);
       }
-      size = reach(view.commit(state), state, null, limit, size);
-      for (Edge edge = newest[state]; edge != null; edge = edge.older) {
-        size = reach(edge.target, state, edge, limit, size);
+      size = pushIfUnvisited(view.commitOfSnapshot(state), state, null, limit, size);
+      for (Edge edge = newestEdge[state]; edge != null; edge = edge.older) {
+        size = pushIfUnvisited(edge.target, state, edge, limit, size);
       }
     }
     return false;
   }
 
-  private int reach(int next, int state, @Nullable Edge edge, int limit, int size) {
-    if (next == FilteredDependencyGraph.NONE || reached[next] == searches || places[next] > limit) {
+  private int pushIfUnvisited(int next, int state, @Nullable Edge edge, int limit, int size) {
+    if (next == FilteredDependencyGraph.NONE
+        || visitedInSearch[next] == searchId
+        || positions[next] > limit) {
       return size;
     }
-    reached[next] = searches;
-    cameFrom[next] = state;
-    cameBy[next] = edge;
+    visitedInSearch[next] = searchId;
+    parent[next] = state;
+    parentEdge[next] = edge;
     stack[size] = next;
     return size + 1;
   }

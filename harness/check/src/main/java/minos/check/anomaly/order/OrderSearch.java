@@ -23,21 +23,21 @@ import org.jspecify.annotations.Nullable;
 public final class OrderSearch {
   private final FilteredDependencyGraph view;
   private final List<UnorderedWrites> keys;
-  private final int retreatsMax;
-  private final BooleanSupplier isOver;
+  private final int maxBacktracks;
+  private final BooleanSupplier isTimedOut;
   private final DynamicTopologicalOrder order;
 
   /** For each transaction, the keys that it wrote or read. */
   private final int[][] keysOf;
 
   /** Keys to examine, as a queue and as a set. */
-  private final ArrayDeque<Integer> open = new ArrayDeque<>();
+  private final ArrayDeque<Integer> pendingKeys = new ArrayDeque<>();
 
-  private final BitSet isOpen = new BitSet();
+  private final BitSet isPending = new BitSet();
   private final List<Guess> guesses = new ArrayList<>();
   private boolean mayGuess;
-  private int retreats;
-  private @Nullable OrderConflict last;
+  private int backtracks;
+  private @Nullable OrderConflict lastConflict;
   private @Nullable Contradiction contradiction;
 
   /**
@@ -49,56 +49,60 @@ public final class OrderSearch {
 
   /** Two edges, one of which must hold. */
   private record Choice(
-      OrderConflict misfit, int source, int target, int otherSource, int otherTarget) {
-    Choice turned() {
-      return new Choice(misfit, otherSource, otherTarget, source, target);
+      OrderConflict conflict, int source, int target, int otherSource, int otherTarget) {
+    Choice flipped() {
+      return new Choice(conflict, otherSource, otherTarget, source, target);
     }
   }
 
   /**
    * The reason why there is no order.
    *
-   * @param misfit the last one without a solution
-   * @param transactions that contribute to it, in ascending order
+   * @param conflict the last conflict without a solution
+   * @param transactions the transactions involved, in ascending order
    */
-  public record Contradiction(OrderConflict misfit, List<Integer> transactions) {}
+  public record Contradiction(OrderConflict conflict, List<Integer> transactions) {}
 
   /**
-   * @param before number of edges before the guess
+   * A choice that may have to be undone.
+   *
+   * @param edgesBefore number of edges before the guess
    */
-  private record Guess(Choice choice, int before) {}
+  private record Guess(Choice choice, int edgesBefore) {}
 
   /**
-   * @param view without a cycle
-   * @param wish preferred position of each transaction
-   * @param retreatsMax how many guesses may be undone
+   * Prepares the search.
+   *
+   * @param view an acyclic graph
+   * @param priorities the preferred position of each transaction
+   * @param maxBacktracks how many guesses may be undone
    */
   OrderSearch(
       FilteredDependencyGraph view,
-      int[] wish,
+      int[] priorities,
       List<UnorderedWrites> keys,
-      int retreatsMax,
-      BooleanSupplier isOver) {
-    this.retreatsMax = retreatsMax;
+      int maxBacktracks,
+      BooleanSupplier isTimedOut) {
+    this.maxBacktracks = maxBacktracks;
     this.view = view;
     this.keys = keys;
-    this.isOver = isOver;
-    order = new DynamicTopologicalOrder(view, wish);
+    this.isTimedOut = isTimedOut;
+    order = new DynamicTopologicalOrder(view, priorities);
     keysOf = new int[view.graph().transactions()][];
     for (int key = 0; key < keys.size(); key++) {
       for (int writer : keys.get(key).writers()) {
-        note(writer, key);
+        addKey(writer, key);
       }
       for (int[] readers : keys.get(key).readers()) {
         for (int reader : readers) {
-          note(reader, key);
+          addKey(reader, key);
         }
       }
-      open(key);
+      enqueue(key);
     }
   }
 
-  private void note(int transaction, int key) {
+  private void addKey(int transaction, int key) {
     int[] before = keysOf[transaction] == null ? new int[0] : keysOf[transaction];
     keysOf[transaction] = Arrays.copyOf(before, before.length + 1);
     keysOf[transaction][before.length] = key;
@@ -107,42 +111,42 @@ public final class OrderSearch {
   CommitOrder search() {
     ArrayDeque<Integer> undecided = new ArrayDeque<>();
     while (true) {
-      if (isOver.getAsBoolean()) {
+      if (isTimedOut.getAsBoolean()) {
         return CommitOrder.NOT_FOUND;
       }
-      mayGuess = open.isEmpty();
-      Integer key = mayGuess ? undecided.poll() : open.poll();
+      mayGuess = pendingKeys.isEmpty();
+      Integer key = mayGuess ? undecided.poll() : pendingKeys.poll();
       if (key == null) {
         return CommitOrder.of(view, order.states());
       }
       if (!mayGuess) {
-        isOpen.clear(key);
+        isPending.clear(key);
       }
-      Optional<DependencyReason> wrong = settle(key, undecided);
-      if (wrong.isPresent()) {
-        open(key);
-        if (!goBack(wrong.get())) {
+      Optional<DependencyReason> failure = resolveConflicts(key, undecided);
+      if (failure.isPresent()) {
+        enqueue(key);
+        if (!backtrack(failure.get())) {
           return new CommitOrder(null, contradiction);
         }
-        if (++retreats > retreatsMax) {
+        if (++backtracks > maxBacktracks) {
           return CommitOrder.NOT_FOUND;
         }
       }
     }
   }
 
-  private void open(int key) {
-    if (!isOpen.get(key)) {
-      isOpen.set(key);
-      open.add(key);
+  private void enqueue(int key) {
+    if (!isPending.get(key)) {
+      isPending.set(key);
+      pendingKeys.add(key);
     }
   }
 
-  private void moved(int state) {
+  private void onMoved(int state) {
     int node = view.node(state);
     if (node < keysOf.length && keysOf[node] != null) {
       for (int key : keysOf[node]) {
-        open(key);
+        enqueue(key);
       }
     }
   }
@@ -151,35 +155,36 @@ public final class OrderSearch {
    * Resolves the conflicts of one key, by guesses only if {@code mayGuess} is set; returns the
    * reason if a conflict has no solution.
    */
-  private Optional<DependencyReason> settle(int key, ArrayDeque<Integer> undecided) {
-    boolean isLeft = false;
-    for (Choice misfit : conflicts(keys.get(key))) {
-      Choice choice = distance(misfit) > distance(misfit.turned()) ? misfit.turned() : misfit;
+  private Optional<DependencyReason> resolveConflicts(int key, ArrayDeque<Integer> undecided) {
+    boolean hasUnresolved = false;
+    for (Choice conflict : conflicts(keys.get(key))) {
+      Choice choice =
+          distance(conflict) > distance(conflict.flipped()) ? conflict.flipped() : conflict;
       if (distance(choice) < 0) {
-        continue; // moved out of the way meanwhile
+        continue; // resolved by an earlier move
       }
-      if (order.closes(choice.source, choice.target)) {
+      if (order.wouldCloseCycle(choice.source, choice.target)) {
         DependencyReason one = order.causeOfCycle(choice.source);
-        if (order.closes(choice.otherSource, choice.otherTarget)) {
+        if (order.wouldCloseCycle(choice.otherSource, choice.otherTarget)) {
           DependencyReason other = order.causeOfCycle(choice.otherSource);
-          last = choice.misfit;
+          lastConflict = choice.conflict;
           return Optional.of(DependencyReason.of(List.of(), List.of(one, other)));
         }
-        order.add(choice.otherSource, choice.otherTarget, one, this::moved);
-      } else if (order.closes(choice.otherSource, choice.otherTarget)) {
+        order.add(choice.otherSource, choice.otherTarget, one, this::onMoved);
+      } else if (order.wouldCloseCycle(choice.otherSource, choice.otherTarget)) {
         DependencyReason other = order.causeOfCycle(choice.otherSource);
-        order.add(choice.source, choice.target, other, this::moved);
+        order.add(choice.source, choice.target, other, this::onMoved);
       } else if (mayGuess) {
-        guesses.add(new Guess(choice, order.size()));
+        guesses.add(new Guess(choice, order.addedEdges()));
         DependencyReason guess = DependencyReason.guess(guesses.size() - 1);
-        order.add(choice.source, choice.target, guess, this::moved);
+        order.add(choice.source, choice.target, guess, this::onMoved);
       } else {
-        isLeft = true;
+        hasUnresolved = true;
         continue;
       }
-      open(key);
+      enqueue(key);
     }
-    if (isLeft) {
+    if (hasUnresolved) {
       undecided.add(key);
     }
     return Optional.empty();
@@ -187,30 +192,30 @@ public final class OrderSearch {
 
   /** How far the first edge goes against the order; negative if it agrees. */
   private int distance(Choice choice) {
-    return order.place(choice.source) - order.place(choice.target);
+    return order.position(choice.source) - order.position(choice.target);
   }
 
   /** Reverses the last guess that contributed to a contradiction; false if there was none. */
-  private boolean goBack(DependencyReason wrong) {
-    DependencyReason cause = wrong;
+  private boolean backtrack(DependencyReason failure) {
+    DependencyReason cause = failure;
     while (!cause.guesses().isEmpty()) {
       int last = cause.guesses().length() - 1;
       Guess guess = guesses.get(last);
-      order.shrinkTo(guess.before);
+      order.shrinkTo(guess.edgesBefore);
       guesses.subList(last, guesses.size()).clear();
       cause = cause.without(last);
-      Choice turned = guess.choice.turned();
-      if (!order.closes(turned.source, turned.target)) {
-        order.add(turned.source, turned.target, cause, this::moved);
+      Choice flipped = guess.choice.flipped();
+      if (!order.wouldCloseCycle(flipped.source, flipped.target)) {
+        order.add(flipped.source, flipped.target, cause, this::onMoved);
         return true;
       }
-      cause = DependencyReason.of(List.of(), List.of(cause, order.causeOfCycle(turned.source)));
+      cause = DependencyReason.of(List.of(), List.of(cause, order.causeOfCycle(flipped.source)));
     }
-    OrderConflict misfit = Objects.requireNonNull(last);
+    OrderConflict conflict = Objects.requireNonNull(lastConflict);
     Set<Integer> involved = cause.involved();
-    involved.addAll(List.of(misfit.writer, misfit.other, misfit.reader));
+    involved.addAll(List.of(conflict.writer, conflict.other, conflict.reader));
     involved.remove(-1);
-    contradiction = new Contradiction(misfit, involved.stream().sorted().toList());
+    contradiction = new Contradiction(conflict, involved.stream().sorted().toList());
     return false;
   }
 
@@ -219,35 +224,41 @@ public final class OrderSearch {
     int size = key.writers().length;
     long[] byCommit = new long[size];
     for (int at = 0; at < size; at++) {
-      byCommit[at] = (long) order.place(view.end(key.writers()[at])) << 32 | at;
+      byCommit[at] = (long) order.position(view.commitState(key.writers()[at])) << 32 | at;
     }
     Arrays.sort(byCommit);
     List<Choice> choices = new ArrayList<>();
-    if (view.apart() && !view.letsWritesOverlap()) {
+    if (view.hasSnapshots() && !view.allowsWriteConflicts()) {
       for (int at = 1; at < size; at++) {
         int one = key.writers()[(int) byCommit[at - 1]];
         int other = key.writers()[(int) byCommit[at]];
-        if (order.place(view.begin(other)) < order.place(view.end(one))) {
-          OrderConflict misfit = new OrderConflict(key.key(), one, other, -1);
+        if (order.position(view.startState(other)) < order.position(view.commitState(one))) {
+          OrderConflict conflict = new OrderConflict(key.key(), one, other, -1);
           choices.add(
               new Choice(
-                  misfit, view.end(one), view.begin(other), view.end(other), view.begin(one)));
+                  conflict,
+                  view.commitState(one),
+                  view.startState(other),
+                  view.commitState(other),
+                  view.startState(one)));
         }
       }
     }
     for (int at = 0; at < size; at++) {
       int writer = key.writers()[(int) byCommit[at]];
       for (int reader : key.readers()[(int) byCommit[at]]) {
-        int between = lastBefore(byCommit, order.place(view.begin(reader)));
+        int between = lastBefore(byCommit, order.position(view.startState(reader)));
         int other = key.writers()[(int) byCommit[between]];
         if (between != at) {
           choices.add(
               new Choice(
                   new OrderConflict(key.key(), writer, other, reader),
-                  view.begin(reader),
-                  view.end(other),
-                  view.end(other),
-                  view.letsWritesOverlap() ? view.end(writer) : view.begin(writer)));
+                  view.startState(reader),
+                  view.commitState(other),
+                  view.commitState(other),
+                  view.allowsWriteConflicts()
+                      ? view.commitState(writer)
+                      : view.startState(writer)));
         }
       }
     }

@@ -9,22 +9,22 @@ import java.util.Set;
 import java.util.SplittableRandom;
 
 /**
- * Pairs of transactions that {@link SerialOrderSearch} must place in a certain order, because it
- * failed with the other one. After a failure it proposes all choices that contributed to it. The
- * latest one that was never changed is changed first; then any, at random: few transactions are
- * involved, so that a random walk soon finds an order if there is one.
+ * Pairs of transactions that {@link SerialOrderSearch} must place in a certain order, because the
+ * opposite order failed. After a failure, the search proposes all choices that contributed. The
+ * latest choice that was never changed is changed first, otherwise a random one: few transactions
+ * are involved, so a random walk soon finds an order if there is one.
  */
 final class LearnedOrder {
-  /** What {@link #choose} returns if nothing was proposed. */
+  /** What {@link #applyProposal} returns if nothing was proposed. */
   static final int NO_CHOICE = -2;
 
-  /** What {@link #choose} returns if nothing that is already placed has to change. */
+  /** What {@link #applyProposal} returns if nothing that is already placed has to change. */
   private static final int NOT_PLACED = -1;
 
   private final SplittableRandom random = new SplittableRandom(0);
 
   /** For some transactions, others that must come before them. */
-  private final Map<Integer, Set<Integer>> before = new HashMap<>();
+  private final Map<Integer, Set<Integer>> predecessors = new HashMap<>();
 
   private final Set<Pair> changed = new HashSet<>();
   private final List<Change> proposed = new ArrayList<>();
@@ -32,20 +32,23 @@ final class LearnedOrder {
   private record Pair(int first, int second) {}
 
   /**
-   * @param order that is to hold from now on
-   * @param place of the second transaction; {@link #NOT_PLACED} if the order is only forgotten
+   * A proposed change.
+   *
+   * @param order the constraint to add or remove
+   * @param position the position of the second transaction; {@link #NOT_PLACED} to remove the
+   *     constraint
    */
-  private record Change(Pair order, int place) {}
+  private record Change(Pair order, int position) {}
 
   /**
-   * A transaction that is not placed, but must come before another one; negative if there is none.
+   * An unplaced transaction that must precede the given one; negative if there is none.
    *
-   * @param places of all transactions; negative if they have none
+   * @param positions the position of each transaction; negative if unplaced
    */
-  int blocker(int transaction, int[] places) {
-    if (!before.isEmpty()) {
-      for (int other : before.getOrDefault(transaction, Set.of())) {
-        if (places[other] < 0) {
+  int blocker(int transaction, int[] positions) {
+    if (!predecessors.isEmpty()) {
+      for (int other : predecessors.getOrDefault(transaction, Set.of())) {
+        if (positions[other] < 0) {
           return other;
         }
       }
@@ -54,45 +57,48 @@ final class LearnedOrder {
   }
 
   /**
-   * Proposes to change the reason why a transaction waited for a blocker.
+   * Proposes to undo the choice that made a transaction wait for a blocker.
    *
-   * @param alternative a transaction that it could come before instead; negative if there is none
-   * @param place of the alternative in the order
+   * @param alternative a transaction that it could precede instead; negative if there is none
+   * @param position the position of the alternative in the order
    */
-  void propose(int transaction, int blocker, int alternative, int place) {
-    if (before.getOrDefault(transaction, Set.of()).contains(blocker)) {
+  void propose(int transaction, int blocker, int alternative, int position) {
+    if (predecessors.getOrDefault(transaction, Set.of()).contains(blocker)) {
       proposed.add(new Change(new Pair(blocker, transaction), NOT_PLACED));
     } else if (alternative >= 0) {
-      proposed.add(new Change(new Pair(transaction, alternative), place));
+      proposed.add(new Change(new Pair(transaction, alternative), position));
     }
   }
 
-  /** Makes one of the proposed changes, and returns from which place on the order is wrong. */
-  int choose() {
+  /**
+   * Applies one of the proposed changes, and returns the first position at which the order is now
+   * wrong.
+   */
+  int applyProposal() {
     if (proposed.isEmpty()) {
       return NO_CHOICE;
     }
     Change choice = proposed.get(random.nextInt(proposed.size()));
     int latest = NOT_PLACED;
     for (Change change : proposed) {
-      if (change.place > latest && !changed.contains(change.order)) {
+      if (change.position > latest && !changed.contains(change.order)) {
         choice = change;
-        latest = change.place;
+        latest = change.position;
       }
     }
     proposed.clear();
     Pair order = choice.order;
-    if (choice.place == NOT_PLACED) {
-      earlier(order.second).remove(order.first);
+    if (choice.position == NOT_PLACED) {
+      predecessorsOf(order.second).remove(order.first);
     } else {
       changed.add(order);
-      earlier(order.second).add(order.first);
-      earlier(order.first).remove(order.second);
+      predecessorsOf(order.second).add(order.first);
+      predecessorsOf(order.first).remove(order.second);
     }
-    return choice.place;
+    return choice.position;
   }
 
-  private Set<Integer> earlier(int transaction) {
-    return before.computeIfAbsent(transaction, none -> new HashSet<>());
+  private Set<Integer> predecessorsOf(int transaction) {
+    return predecessors.computeIfAbsent(transaction, none -> new HashSet<>());
   }
 }

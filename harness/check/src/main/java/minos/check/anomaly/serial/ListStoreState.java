@@ -7,9 +7,9 @@ import minos.history.Indices;
 import minos.history.Values;
 
 /**
- * The lists of a store that runs one transaction after another. The longest read of a list shows
- * the order of its appends; those that nobody read came later. All versions of all lists are
- * numbered: for each key first the empty list, and at last the one with appends that nobody read.
+ * The lists of a store that runs transactions serially. The longest read of a list shows the order
+ * of its appends; unread appends came later. All versions of all lists are numbered: for each key,
+ * the empty list comes first, and the version with the unread appends comes last.
  */
 final class ListStoreState implements SerialOrderSearch.StoreState {
   private final Transactions transactions;
@@ -30,7 +30,7 @@ final class ListStoreState implements SerialOrderSearch.StoreState {
   /** For each version, the steps that read it. */
   private final OpenSteps readers;
 
-  private int size;
+  private int versionCount;
 
   /** Whether some read fits no order at all. */
   private boolean isImpossible;
@@ -46,9 +46,9 @@ final class ListStoreState implements SerialOrderSearch.StoreState {
     int[] lengths = transactions.values().lengths();
     int[] appends = new int[lengths.length];
     for (int key = 0; key < keys && !isImpossible; key++) {
-      number(key, lengths, appends);
+      numberVersions(key, lengths, appends);
     }
-    readers = new OpenSteps(steps.size(), size);
+    readers = new OpenSteps(steps.size(), versionCount);
     for (int step = 0; step < versions.length && !isImpossible; step++) {
       if (steps.reads(step)) {
         readers.add(versions[step], step);
@@ -59,10 +59,10 @@ final class ListStoreState implements SerialOrderSearch.StoreState {
   /**
    * Numbers the versions of a list.
    *
-   * @param lengths of lists, by value
-   * @param appends space for the steps that append each value
+   * @param lengths the length of each list, by value number
+   * @param appends a scratch array for the step that appends each value
    */
-  private void number(int key, int[] lengths, int[] appends) {
+  private void numberVersions(int key, int[] lengths, int[] appends) {
     Indices.Groups byKey = transactions.byKey();
     int end = byKey.start(key + 1);
     int longest = Values.NIL;
@@ -78,8 +78,8 @@ final class ListStoreState implements SerialOrderSearch.StoreState {
       isImpossible = true; // more elements than appends, and more versions than there is space for
       return;
     }
-    int empty = size;
-    size += lengths[longest] + 2;
+    int emptyVersion = versionCount;
+    versionCount += lengths[longest] + 2;
     for (int at = byKey.start(key); at < end; at++) {
       int step = byKey.member(at);
       int length = lengths[longest];
@@ -87,16 +87,16 @@ final class ListStoreState implements SerialOrderSearch.StoreState {
         length = lengths[steps.value(step)] - steps.writesBefore(step);
       }
       isImpossible |= length < 0;
-      versions[step] = empty + Math.max(0, length);
+      versions[step] = emptyVersion + Math.max(0, length);
     }
-    current[key] = empty;
+    current[key] = emptyVersion;
     if (lengths[longest] > 0) {
-      order(key, transactions.values().elements(longest), appends);
+      orderAppends(key, transactions.values().elements(longest), appends);
     }
   }
 
   /** Notes the versions that the appends to a key created, from the longest read. */
-  private void order(int key, int[] longest, int[] appends) {
+  private void orderAppends(int key, int[] longest, int[] appends) {
     int version = current[key];
     for (int element : longest) {
       int append = appends[element];
@@ -125,19 +125,21 @@ final class ListStoreState implements SerialOrderSearch.StoreState {
   }
 
   private int blockerOfRead(int step) {
-    int now = current[steps.key(step)];
+    int currentVersion = current[steps.key(step)];
     int version = versions[step];
-    return now == version ? READY : now > version ? IMPOSSIBLE : writers[version];
+    return currentVersion == version
+        ? READY
+        : currentVersion > version ? IMPOSSIBLE : writers[version];
   }
 
   private int blockerOfAppend(int step, int transaction) {
-    int now = current[steps.key(step)];
+    int currentVersion = current[steps.key(step)];
     int version = versions[step];
-    if (now < version) {
+    if (currentVersion < version) {
       // an earlier append of the transaction itself is no obstacle
       return writers[version] == transaction ? READY : writers[version];
     }
-    if (now > version) {
+    if (currentVersion > version) {
       boolean isUnread = writers[version + 1] == Values.NONE;
       return isUnread ? READY : IMPOSSIBLE;
     }

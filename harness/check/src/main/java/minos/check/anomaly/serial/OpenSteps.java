@@ -9,7 +9,9 @@ import java.util.Arrays;
 final class OpenSteps {
   private final int steps;
 
-  /** For each step its neighbours, and for each list, after all steps, its first and last step. */
+  /**
+   * The links of the circular lists: an entry for each step, followed by a sentinel for each list.
+   */
   private final int[] next;
 
   private final int[] previous;
@@ -24,9 +26,9 @@ final class OpenSteps {
 
   /** Adds a step at the end of a list. */
   void add(int list, int step) {
-    int end = steps + list;
-    next[step] = end;
-    previous[step] = previous[end];
+    int sentinel = steps + list;
+    next[step] = sentinel;
+    previous[step] = previous[sentinel];
     restore(step);
   }
 
@@ -41,7 +43,7 @@ final class OpenSteps {
     previous[next[step]] = step;
   }
 
-  /** The first step of a list, for {@link #isStep}. */
+  /** The first step of a list, or the sentinel if the list is empty; test with {@link #isStep}. */
   int first(int list) {
     return next[steps + list];
   }
@@ -50,7 +52,7 @@ final class OpenSteps {
     return next[step];
   }
 
-  /** Whether the end of the list is not reached yet. */
+  /** Whether the index is a step, and not the sentinel at the end of a list. */
   boolean isStep(int step) {
     return step < steps;
   }

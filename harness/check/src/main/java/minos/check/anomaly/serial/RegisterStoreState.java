@@ -8,10 +8,10 @@ import minos.history.Indices;
 import minos.history.Values;
 
 /**
- * The registers of a store that runs one transaction after another. The order of the writes to a
- * register is unknown: a write comes after all others that must happen before the last read of its
- * value begins, and the rest can be chosen. All versions of all registers are numbered: for each
- * key first the initial value, then the writes in order of invocation.
+ * The registers of a store that runs transactions serially. The order of the writes to a register
+ * is unknown. Write A precedes write B if A must happen before the last read of B's value begins;
+ * otherwise the search may choose. All versions of all registers are numbered: for each key first
+ * the initial value, then the writes in order of invocation.
  */
 final class RegisterStoreState implements SerialOrderSearch.StoreState {
   private final Transactions transactions;
@@ -33,9 +33,10 @@ final class RegisterStoreState implements SerialOrderSearch.StoreState {
   private final int[] overwritten;
 
   /**
-   * For each version, the steps that read it, and after that, for each key, those that write it.
+   * The unplaced steps: a list of reads for each version, followed by a list of writes for each
+   * key.
    */
-  private final OpenSteps open;
+  private final OpenSteps unplaced;
 
   /** For each transaction, the events between which it must have happened. */
   private final int[] earliest;
@@ -45,7 +46,7 @@ final class RegisterStoreState implements SerialOrderSearch.StoreState {
   /** For each version, the event after which its last reader must have happened. */
   private final int[] lastRead;
 
-  private int size;
+  private int versionCount;
 
   /** Whether some read fits no order at all. */
   private boolean isImpossible;
@@ -60,17 +61,17 @@ final class RegisterStoreState implements SerialOrderSearch.StoreState {
     current = new int[keys];
     int[] writes = new int[transactions.values().size()];
     for (int key = 0; key < keys; key++) {
-      number(key, writes);
+      numberVersions(key, writes);
     }
-    overwritten = new int[size];
-    lastRead = new int[size];
+    overwritten = new int[versionCount];
+    lastRead = new int[versionCount];
     earliest = new int[transactions.size()];
     latest = new int[transactions.size()];
-    limitTimes();
-    open = new OpenSteps(steps.size(), size + keys);
+    narrowIntervals();
+    unplaced = new OpenSteps(steps.size(), versionCount + keys);
     for (int step = 0; step < versions.length; step++) {
-      if (isOpen(step)) {
-        open.add(steps.reads(step) ? versions[step] : size + steps.key(step), step);
+      if (isRelevant(step)) {
+        unplaced.add(steps.reads(step) ? versions[step] : versionCount + steps.key(step), step);
       }
     }
   }
@@ -78,21 +79,21 @@ final class RegisterStoreState implements SerialOrderSearch.StoreState {
   /**
    * Numbers the versions of a register.
    *
-   * @param writes space for the steps that write each value
+   * @param writes a scratch array for the step that writes each value
    */
-  private void number(int key, int[] writes) {
+  private void numberVersions(int key, int[] writes) {
     Indices.Groups byKey = transactions.byKey();
     int end = byKey.start(key + 1);
     int initialValue = transactions.initial(key);
-    int initial = size++;
+    int initial = versionCount++;
     current[key] = initial;
     writers[initial] = Values.NONE;
     for (int at = byKey.start(key); at < end; at++) {
       int step = byKey.member(at);
       if (!steps.reads(step) && !steps.isWrittenAgain(step)) {
         writes[steps.value(step)] = step;
-        writers[size] = steps.transaction(step);
-        versions[step] = size++;
+        writers[versionCount] = steps.transaction(step);
+        versions[step] = versionCount++;
       }
     }
     for (int at = byKey.start(key); at < end; at++) {
@@ -112,9 +113,10 @@ final class RegisterStoreState implements SerialOrderSearch.StoreState {
   }
 
   /**
-   * A transaction happened after those whose writes it read, and before those that read its own.
+   * Narrows the interval of each transaction: a reader happened after the writers that it read
+   * from.
    */
-  private void limitTimes() {
+  private void narrowIntervals() {
     for (int number = 0; number < earliest.length; number++) {
       earliest[number] = transactions.invoked(number);
       latest[number] = transactions.completed(number);
@@ -142,8 +144,10 @@ final class RegisterStoreState implements SerialOrderSearch.StoreState {
         : Values.NONE;
   }
 
-  /** Whether a step matters to others: not if its transaction probably never happened. */
-  private boolean isOpen(int step) {
+  /**
+   * Whether a step constrains other transactions; false if its transaction probably never happened.
+   */
+  private boolean isRelevant(int step) {
     return versions[step] != Values.NONE
         && latest[steps.transaction(step)] != RecordedTransaction.NEVER;
   }
@@ -166,7 +170,10 @@ final class RegisterStoreState implements SerialOrderSearch.StoreState {
     return READY;
   }
 
-  /** A version is overwritten only after all its reads, so another one is not written yet. */
+  /**
+   * A version is overwritten only after all its reads. So if this read's version is not current, it
+   * has not been written yet.
+   */
   private int blockerOfRead(int step) {
     int version = versions[step];
     boolean isCurrent = current[steps.key(step)] == version;
@@ -175,14 +182,16 @@ final class RegisterStoreState implements SerialOrderSearch.StoreState {
 
   private int blockerOfWrite(int step, int transaction, int now) {
     int key = steps.key(step);
-    for (int at = open.first(current[key]); open.isStep(at); at = open.after(at)) {
+    for (int at = unplaced.first(current[key]); unplaced.isStep(at); at = unplaced.after(at)) {
       if (steps.transaction(at) != transaction) {
         return steps.transaction(at);
       }
     }
-    // others that would come between this write and the last read of it
+    // Wait for writers that would otherwise come between this write and its last read.
     int end = lastRead[versions[step]];
-    for (int at = open.first(size + key); open.isStep(at); at = open.after(at)) {
+    for (int at = unplaced.first(versionCount + key);
+        unplaced.isStep(at);
+        at = unplaced.after(at)) {
       int other = steps.transaction(at);
       if (transactions.invoked(other) > now) {
         break;
@@ -197,8 +206,8 @@ final class RegisterStoreState implements SerialOrderSearch.StoreState {
   @Override
   public void apply(int transaction) {
     for (int step = steps.start(transaction); step < steps.start(transaction + 1); step++) {
-      if (isOpen(step)) {
-        open.remove(step);
+      if (isRelevant(step)) {
+        unplaced.remove(step);
         if (!steps.reads(step)) {
           overwritten[versions[step]] = current[steps.key(step)];
           current[steps.key(step)] = versions[step];
@@ -210,8 +219,8 @@ final class RegisterStoreState implements SerialOrderSearch.StoreState {
   @Override
   public void undo(int transaction) {
     for (int step = steps.start(transaction + 1) - 1; step >= steps.start(transaction); step--) {
-      if (isOpen(step)) {
-        open.restore(step);
+      if (isRelevant(step)) {
+        unplaced.restore(step);
         if (!steps.reads(step)) {
           current[steps.key(step)] = overwritten[versions[step]];
         }
@@ -219,7 +228,10 @@ final class RegisterStoreState implements SerialOrderSearch.StoreState {
     }
   }
 
-  /** If the blocker reads a version that the transaction overwrites, that could come later. */
+  /**
+   * If the blocker reads a version that the transaction overwrites, the writer of that version
+   * could be placed after the transaction instead.
+   */
   @Override
   public int alternative(int transaction, int blocker) {
     int alternative = IMPOSSIBLE;
@@ -234,10 +246,10 @@ final class RegisterStoreState implements SerialOrderSearch.StoreState {
         }
         continue;
       }
-      int now = current[steps.key(step)];
-      for (int at = open.first(now); open.isStep(at); at = open.after(at)) {
+      int currentVersion = current[steps.key(step)];
+      for (int at = unplaced.first(currentVersion); unplaced.isStep(at); at = unplaced.after(at)) {
         if (steps.transaction(at) == blocker && alternative == IMPOSSIBLE) {
-          int writer = writers[now];
+          int writer = writers[currentVersion];
           boolean isForced =
               writer == Values.NONE
                   || latest[writer] < Math.max(earliest[transaction], lastRead[version]);

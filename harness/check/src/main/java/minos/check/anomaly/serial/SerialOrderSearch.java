@@ -5,22 +5,24 @@ import java.util.Optional;
 import minos.check.anomaly.transaction.Transactions;
 
 /**
- * Looks for an order in which a store that runs one transaction after another, in real time, can
- * have run them all. Each transaction is placed when it completes, right after those that must come
- * before it. If that fails because of earlier choices, one of them is changed. Takes linear time,
- * and finds an order for histories of ordinary databases; others need {@link
- * minos.check.anomaly.dependency.DependencyFinder}.
+ * Looks for a serial order of all transactions that respects real time. Each transaction is placed
+ * when it completes, right after the transactions that must precede it. If earlier choices prevent
+ * that, the search changes one of them. Takes linear time, and finds an order for histories of
+ * ordinary databases; other histories need {@link minos.check.anomaly.dependency.DependencyFinder}.
  */
 public final class SerialOrderSearch {
-  /** How many choices are changed before the search gives up, if none leads any further. */
+  /** The search gives up after changing this many choices without progress. */
   private static final int CHANGES_MAX = 1000;
 
-  /** How many transactions may be taken back in all, for each transaction and besides. */
-  private static final int UNDONE_MAX = 2;
+  /**
+   * How many placements may be undone per committed transaction, in addition to {@link
+   * #BASE_UNDOS}.
+   */
+  private static final int UNDOS_PER_TRANSACTION = 2;
 
-  private static final int UNDONE_MIN = 100_000;
+  private static final int BASE_UNDOS = 100_000;
 
-  private static final int NOWHERE = -1;
+  private static final int UNPLACED = -1;
 
   private final Transactions transactions;
   private final StoreState store;
@@ -32,13 +34,13 @@ public final class SerialOrderSearch {
   private final int[] order;
   private int size;
 
-  /** The place of each transaction in the order; {@link #NOWHERE} if it has none. */
-  private final int[] places;
+  /** The position of each transaction in the order; {@link #UNPLACED} if it has none. */
+  private final int[] positions;
 
-  /** For each place of the order, the index of the completion at which it was filled. */
-  private final int[] causes;
+  /** For each position of the order, the index of the completion at which it was filled. */
+  private final int[] completionIndices;
 
-  /** A transaction that is to be placed, and those that must come before it, each for the last. */
+  /** A stack of transactions to be placed; each blocks the one below it. */
   private int[] path = new int[64];
 
   private int depth;
@@ -51,8 +53,8 @@ public final class SerialOrderSearch {
     int IMPOSSIBLE = -2;
 
     /**
-     * A transaction that must be placed before another one can be; {@link #READY} if there is none,
-     * {@link #IMPOSSIBLE} if it is too late for the other one.
+     * A transaction that must be placed before the given one; {@link #READY} if there is none,
+     * {@link #IMPOSSIBLE} if the given one can no longer be placed.
      *
      * @param now the latest event so far
      */
@@ -74,11 +76,11 @@ public final class SerialOrderSearch {
   private SerialOrderSearch(Transactions transactions) {
     this.transactions = transactions;
     byCompletion = transactions.byCompletion();
-    places = new int[transactions.size()];
-    Arrays.fill(places, NOWHERE);
+    positions = new int[transactions.size()];
+    Arrays.fill(positions, UNPLACED);
     isOnPath = new boolean[transactions.size()];
     order = new int[transactions.size()];
-    causes = new int[transactions.size()];
+    completionIndices = new int[transactions.size()];
     store =
         transactions.areLists()
             ? new ListStoreState(transactions)
@@ -91,26 +93,26 @@ public final class SerialOrderSearch {
    */
   public static Optional<int[]> search(Transactions transactions) {
     SerialOrderSearch search = new SerialOrderSearch(transactions);
-    return search.isFound()
+    return search.tryPlaceAll()
         ? Optional.of(Arrays.copyOf(search.order, search.size))
         : Optional.empty();
   }
 
-  private boolean isFound() {
-    long undoneMax = UNDONE_MIN + (long) UNDONE_MAX * byCompletion.length;
+  private boolean tryPlaceAll() {
+    long undoneMax = BASE_UNDOS + (long) UNDOS_PER_TRANSACTION * byCompletion.length;
     int next = 0;
     int farthest = 0;
     int changes = 0;
     while (next < byCompletion.length) {
       int transaction = byCompletion[next];
-      if (places[transaction] != NOWHERE || isPlaced(transaction, next)) {
+      if (positions[transaction] != UNPLACED || tryPlace(transaction, next)) {
         next++;
         if (next > farthest) {
           farthest = next;
           changes = 0;
         }
-      } else if (changes++ < CHANGES_MAX && undone < undoneMax && isChanged()) {
-        next = size == 0 ? 0 : Math.min(next, causes[size - 1]);
+      } else if (changes++ < CHANGES_MAX && undone < undoneMax && backtrack()) {
+        next = size == 0 ? 0 : Math.min(next, completionIndices[size - 1]);
       } else {
         return false;
       }
@@ -118,14 +120,14 @@ public final class SerialOrderSearch {
     return true;
   }
 
-  /** Places a transaction after those that it needs; if that fails, the path shows why. */
-  private boolean isPlaced(int last, int cause) {
+  /** Places a transaction after its blockers; if that fails, the path shows why. */
+  private boolean tryPlace(int last, int completionIndex) {
     int now = transactions.completed(last);
     depth = 0;
     push(last);
     while (depth > 0) {
       int transaction = path[depth - 1];
-      int blocker = learned.blocker(transaction, places);
+      int blocker = learned.blocker(transaction, positions);
       if (blocker < 0) {
         blocker = store.blocker(transaction, now);
       }
@@ -133,8 +135,8 @@ public final class SerialOrderSearch {
         depth--;
         isOnPath[transaction] = false;
         store.apply(transaction);
-        places[transaction] = size;
-        causes[size] = cause;
+        positions[transaction] = size;
+        completionIndices[size] = completionIndex;
         order[size++] = transaction;
       } else if (blocker == StoreState.IMPOSSIBLE) {
         return false;
@@ -164,18 +166,18 @@ public final class SerialOrderSearch {
    * Changes one of the choices that led to a failure, and takes back the transactions that were
    * placed since then; returns false if there was no choice.
    */
-  private boolean isChanged() {
+  private boolean backtrack() {
     for (int at = startOfCycle(); at < depth - 1; at++) {
       int other = store.alternative(path[at], path[at + 1]);
-      learned.propose(path[at], path[at + 1], other, other < 0 ? NOWHERE : places[other]);
+      learned.propose(path[at], path[at + 1], other, other < 0 ? UNPLACED : positions[other]);
     }
     while (depth > 0) {
       isOnPath[path[--depth]] = false;
     }
-    int place = learned.choose();
+    int place = learned.applyProposal();
     while (place >= 0 && size > place) {
       int last = order[--size];
-      places[last] = NOWHERE;
+      positions[last] = UNPLACED;
       undone++;
       store.undo(last);
     }

@@ -7,11 +7,11 @@ import org.jspecify.annotations.Nullable;
 /**
  * An operation within a transaction: read, write or append.
  *
- * @param key by number
- * @param number of the value; {@link Values#NONE} if it is not known yet
+ * @param key the number of the key
+ * @param valueId the number of the value; {@link Values#NONE} if it is not known yet
  * @param value what was read (null for nil), written or appended
  */
-public record MicroOp(boolean reads, int key, int number, @Nullable Object value) {
+public record MicroOp(boolean reads, int key, int valueId, @Nullable Object value) {
 
   public boolean writes(int toKey) {
     return !reads && key == toKey;
@@ -22,7 +22,7 @@ public record MicroOp(boolean reads, int key, int number, @Nullable Object value
     return value instanceof List<?> found ? found : List.of();
   }
 
-  public MicroOp with(@Nullable Object other) {
+  public MicroOp withValue(@Nullable Object other) {
     return new MicroOp(reads, key, Values.NONE, other);
   }
 }

@@ -6,9 +6,9 @@ import java.util.List;
  * A transaction as its client recorded it.
  *
  * @param number from 0, in order of invocation
- * @param invoked its place among all events
- * @param completed likewise; {@link #NEVER} unless it committed
- * @param steps with results if it committed; otherwise only its writes
+ * @param invoked the position of its invocation among all events
+ * @param completed the position of its completion; {@link #NEVER} unless it committed
+ * @param steps all steps with their results if it committed; otherwise only its writes
  */
 public record RecordedTransaction(
     int number,

@@ -24,7 +24,9 @@ public final class StepColumns {
   private int[] owners;
 
   /**
-   * @param transactions how many at most
+   * Creates empty columns.
+   *
+   * @param transactions the maximum number of transactions
    */
   StepColumns(int transactions) {
     int capacity = Math.max(CAPACITY_MIN, transactions);
@@ -34,13 +36,13 @@ public final class StepColumns {
     owners = new int[2 * capacity];
   }
 
-  /** Adds a step to the transaction that {@link #end} will complete. */
+  /** Adds a step to the transaction that {@link #endTransaction} will complete. */
   void add(boolean reads, int key, int value) {
     if (size == accesses.length) {
-      int longer = size + (size >> 1);
-      accesses = Arrays.copyOf(accesses, longer);
-      values = Arrays.copyOf(values, longer);
-      owners = Arrays.copyOf(owners, longer);
+      int capacity = size + (size >> 1);
+      accesses = Arrays.copyOf(accesses, capacity);
+      values = Arrays.copyOf(values, capacity);
+      owners = Arrays.copyOf(owners, capacity);
     }
     accesses[size] = 2 * key + (reads ? 1 : 0);
     owners[size] = transactions;
@@ -48,7 +50,7 @@ public final class StepColumns {
   }
 
   /** Completes a transaction; the next step belongs to the next one. */
-  void end() {
+  void endTransaction() {
     starts[++transactions] = size;
   }
 

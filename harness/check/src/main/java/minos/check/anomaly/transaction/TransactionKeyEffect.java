@@ -15,11 +15,11 @@ import org.jspecify.annotations.Nullable;
 public final class TransactionKeyEffect {
   private final int key;
   private final List<@Nullable Object> written = new ArrayList<>();
-  private boolean foundKnown;
-  private @Nullable Object found;
-  private boolean nowKnown;
-  private @Nullable Object now;
-  private int writtenSince;
+  private boolean hasExternalRead;
+  private @Nullable Object externalValue;
+  private boolean hasRead;
+  private @Nullable Object lastRead;
+  private int writesSinceRead;
   private @Nullable String contradiction;
   private boolean changedBeforeWrite;
 
@@ -44,7 +44,7 @@ public final class TransactionKeyEffect {
 
   private void write(@Nullable Object value) {
     written.add(value);
-    writtenSince++;
+    writesSinceRead++;
   }
 
   private void read(@Nullable Object value, boolean lists) {
@@ -53,41 +53,43 @@ public final class TransactionKeyEffect {
     } else {
       readRegister(value);
     }
-    now = value;
-    nowKnown = true;
-    writtenSince = 0;
+    lastRead = value;
+    hasRead = true;
+    writesSinceRead = 0;
   }
 
   private void readRegister(@Nullable Object value) {
-    if (writtenSince > 0 || nowKnown) {
-      Object expected = writtenSince > 0 ? written.getLast() : now;
+    if (writesSinceRead > 0 || hasRead) {
+      Object expected = writesSinceRead > 0 ? written.getLast() : lastRead;
       if (!Objects.equals(expected, value)) {
-        contradict(value, String.valueOf(expected));
+        recordContradiction(value, String.valueOf(expected));
       }
       return;
     }
-    found = value;
-    foundKnown = true;
+    externalValue = value;
+    hasExternalRead = true;
   }
 
   private void readList(List<?> list) {
-    List<@Nullable Object> own = written.subList(written.size() - writtenSince, written.size());
-    int before = list.size() - own.size();
-    boolean endsWithOwn = before >= 0 && list.subList(before, list.size()).equals(own);
-    if (nowKnown) {
-      List<?> base = (List<?>) Objects.requireNonNull(now);
+    List<@Nullable Object> ownAppends =
+        written.subList(written.size() - writesSinceRead, written.size());
+    int before = list.size() - ownAppends.size();
+    boolean endsWithOwn = before >= 0 && list.subList(before, list.size()).equals(ownAppends);
+    if (hasRead) {
+      List<?> base = (List<?>) Objects.requireNonNull(lastRead);
       if (!endsWithOwn || !list.subList(0, before).equals(base)) {
-        contradict(list, own.isEmpty() ? base.toString() : base + " followed by " + own);
+        recordContradiction(
+            list, ownAppends.isEmpty() ? base.toString() : base + " followed by " + ownAppends);
       }
     } else if (endsWithOwn) {
-      found = list.subList(0, before);
-      foundKnown = true;
+      externalValue = list.subList(0, before);
+      hasExternalRead = true;
     } else {
-      contradict(list, "a list that ends with " + own);
+      recordContradiction(list, "a list that ends with " + ownAppends);
     }
   }
 
-  private void contradict(@Nullable Object read, String expected) {
+  private void recordContradiction(@Nullable Object read, String expected) {
     changedBeforeWrite |= written.isEmpty();
     if (contradiction == null) {
       contradiction =
@@ -101,21 +103,21 @@ public final class TransactionKeyEffect {
   }
 
   /** Whether the transaction read a value that existed before its own writes. */
-  public boolean finds() {
-    return foundKnown;
+  public boolean hasExternalRead() {
+    return hasExternalRead;
   }
 
   /**
    * The value before the transaction's own writes: null if there was none, a list if the key has
    * lists.
    */
-  public @Nullable Object found() {
-    return found;
+  public @Nullable Object externalValue() {
+    return externalValue;
   }
 
   /** The list before the transaction's own writes. */
-  public List<?> foundList() {
-    return found instanceof List<?> list ? list : List.of();
+  public List<?> externalList() {
+    return externalValue instanceof List<?> list ? list : List.of();
   }
 
   /** The values that the transaction wrote to the key, in order. */

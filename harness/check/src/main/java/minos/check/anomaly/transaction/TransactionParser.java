@@ -12,7 +12,7 @@ import minos.model.NilReads;
  * other names.
  */
 public final class TransactionParser {
-  private static final String SHAPE =
+  private static final String FORMAT_HINT =
       "a txn is a list of [\"append\", key, value], [\"w\", key, value] and [\"r\", key, found]";
 
   private final Columns columns;
@@ -22,10 +22,10 @@ public final class TransactionParser {
   private final DenseNumbering keys = new DenseNumbering();
 
   /** The numbers of the names of steps; {@link Values#NONE} if no step has the name. */
-  private final int[] reads;
+  private final int[] readNames;
 
-  private final int[] writes;
-  private final int append;
+  private final int[] writeNames;
+  private final int appendName;
   private boolean hasAppends;
   private boolean hasWrites;
   private boolean hasLists;
@@ -36,40 +36,42 @@ public final class TransactionParser {
     values = columns.values();
     isNilKnown = nilReads == NilReads.ABSENT;
     steps = new StepColumns(size);
-    reads = new int[] {values.find("r"), values.find("read")};
-    writes = new int[] {values.find("w"), values.find("write")};
-    append = values.find("append");
+    readNames = new int[] {values.find("r"), values.find("read")};
+    writeNames = new int[] {values.find("w"), values.find("write")};
+    appendName = values.find("append");
   }
 
   /**
-   * @param operations on one database, in order of invocation
-   * @param noun what reasons call a transaction, such as {@code txn}
-   * @throws IllegalArgumentException if an operation is no transaction, or if there are both
+   * Parses the transactions of one database.
+   *
+   * @param operations its operations, in order of invocation
+   * @param noun the word for a transaction in messages, such as {@code txn}
+   * @throws IllegalArgumentException if an operation is not a transaction, or if there are both
    *     appends and writes
    */
   public static Transactions parse(
-      Columns columns, IntStream operations, InitialValues beginning, String noun) {
+      Columns columns, IntStream operations, InitialValues initialValues, String noun) {
     int[] all = operations.toArray();
-    TransactionParser parser = new TransactionParser(columns, all.length, beginning.nilReads());
+    TransactionParser parser = new TransactionParser(columns, all.length, initialValues.nilReads());
     for (int operation : all) {
       parser.add(operation);
     }
-    return parser.transactions(all, beginning, noun);
+    return parser.transactions(all, initialValues, noun);
   }
 
-  private Transactions transactions(int[] operations, InitialValues beginning, String noun) {
+  private Transactions transactions(int[] operations, InitialValues initialValues, String noun) {
     if (hasAppends && hasWrites) {
       throw new IllegalArgumentException(
           "some transactions append and some write; a history must have only one of the two");
     }
     boolean areLists = hasAppends || (!hasWrites && hasLists);
-    if (areLists && beginning.initial() != null) {
+    if (areLists && initialValues.initial() != null) {
       throw new IllegalArgumentException(
-          "lists begin empty, not with %s; remove --initial".formatted(beginning.initial()));
+          "lists begin empty, not with %s; remove --initial".formatted(initialValues.initial()));
     }
     return new Transactions(
         new Transactions.Source(
-            columns, beginning, operations, keys, areLists, hasCommittedReads, noun),
+            columns, initialValues, operations, keys, areLists, hasCommittedReads, noun),
         values,
         steps);
   }
@@ -78,12 +80,12 @@ public final class TransactionParser {
     boolean committed = columns.isOk(operation);
     int value = committed ? columns.result(operation) : columns.argument(operation);
     if (!values.isList(value)) {
-      throw wrong(operation, SHAPE + ", not " + values.get(value));
+      throw badInput(operation, FORMAT_HINT + ", not " + values.get(value));
     }
     for (int step : values.elements(value)) {
       add(operation, committed, step);
     }
-    steps.end();
+    steps.endTransaction();
   }
 
   /** Adds a step, unless it is a read whose result is unknown. */
@@ -91,22 +93,22 @@ public final class TransactionParser {
     if (!committed && values.first(step) != Values.NONE && isRead(values.first(step))) {
       return; // ["r", key], as some recorders invoke a read
     }
-    int access = values.isList(step) ? values.withoutLast(step) : Values.NONE;
-    int key = access == Values.NONE ? Values.NONE : values.second(access);
+    int nameAndKey = values.isList(step) ? values.withoutLast(step) : Values.NONE;
+    int key = nameAndKey == Values.NONE ? Values.NONE : values.second(nameAndKey);
     if (key == Values.NONE || key == Values.NIL) {
-      throw wrong(operation, SHAPE + "; a step is " + values.get(step));
+      throw badInput(operation, FORMAT_HINT + "; a step is " + values.get(step));
     }
-    int name = values.first(access);
+    int name = values.first(nameAndKey);
     int value = values.last(step);
     boolean isRead = isRead(name);
     if (isRead) {
       hasCommittedReads |= committed;
-    } else if (name == append) {
+    } else if (name == appendName) {
       hasAppends = true;
-    } else if (name == writes[0] || name == writes[1]) {
+    } else if (name == writeNames[0] || name == writeNames[1]) {
       hasWrites = true;
     } else {
-      throw wrong(operation, SHAPE + "; a step is " + values.get(step));
+      throw badInput(operation, FORMAT_HINT + "; a step is " + values.get(step));
     }
     hasLists |= values.isList(value);
     int number = keys.of(key);
@@ -116,10 +118,10 @@ public final class TransactionParser {
   }
 
   private boolean isRead(int name) {
-    return name == reads[0] || name == reads[1];
+    return name == readNames[0] || name == readNames[1];
   }
 
-  private IllegalArgumentException wrong(int operation, String why) {
+  private IllegalArgumentException badInput(int operation, String why) {
     return new IllegalArgumentException(
         "at index %d, %s".formatted(columns.operation(operation).invocation().index(), why));
   }

@@ -12,15 +12,15 @@ import minos.history.Values;
 public final class TransactionSteps {
   private final Columns columns;
   private final Values values;
-  private final int[] reads;
-  private final int[] writes;
+  private final int[] readNames;
+  private final int[] writeNames;
   private final boolean mayHaveSteps;
 
   public TransactionSteps(Columns columns) {
     this.columns = columns;
     values = columns.values();
-    reads = new int[] {values.find("r"), values.find("read")};
-    writes = new int[] {values.find("w"), values.find("write"), values.find("append")};
+    readNames = new int[] {values.find("r"), values.find("read")};
+    writeNames = new int[] {values.find("w"), values.find("write"), values.find("append")};
     mayHaveSteps = values.hasNestedLists();
   }
 
@@ -29,7 +29,7 @@ public final class TransactionSteps {
     DenseNumbering keys = new DenseNumbering();
     for (int operation = 0; mayHaveSteps && operation < columns.size(); operation++) {
       for (int step : steps(columns.argument(operation))) {
-        keys.of((long) columns.key(operation) << 32 | values.second(access(step)));
+        keys.of((long) columns.key(operation) << 32 | values.second(nameAndKey(step)));
       }
     }
     return keys.size();
@@ -38,31 +38,35 @@ public final class TransactionSteps {
   /** Describes the first committed transaction whose completion lacks a step of its invocation. */
   public Optional<Reason> firstIncomplete() {
     for (int operation = 0; mayHaveSteps && operation < columns.size(); operation++) {
-      int[] asked = columns.isOk(operation) ? steps(columns.argument(operation)) : new int[0];
-      int[] answered = asked.length == 0 ? asked : steps(columns.result(operation));
-      for (int at = 0; at < asked.length; at++) {
-        if (!take(asked[at], answered, at)) {
+      int[] invoked = columns.isOk(operation) ? steps(columns.argument(operation)) : new int[0];
+      int[] completed = invoked.length == 0 ? invoked : steps(columns.result(operation));
+      for (int at = 0; at < invoked.length; at++) {
+        if (!consumeMatch(invoked[at], completed, at)) {
           long index = columns.operation(operation).completion().orElseThrow().index();
           return Optional.of(
               Reason.of(
                       "Only a part of a transaction was checked: the completion at %s lacks the"
                           + " step %s of its invocation.")
                   .formatted(
-                      Reference.Moment.at(index), OperationFormatter.value(values.get(asked[at]))));
+                      Reference.Moment.at(index),
+                      OperationFormatter.value(values.get(invoked[at]))));
         }
       }
     }
     return Optional.empty();
   }
 
-  /** Moves the answer to a step to its place, if it is there or after it. */
-  private boolean take(int asked, int[] answered, int place) {
-    for (int at = place; at < answered.length; at++) {
-      int step = answered[at];
-      if (isRead(asked) == isRead(step)
-          && values.second(access(asked)) == values.second(access(step))
-          && (isRead(asked) || values.last(asked) == values.last(step))) {
-        answered[at] = answered[place];
+  /**
+   * Finds the completed step that matches an invoked step, at or after the given index, and removes
+   * it from the candidates; returns false if there is none.
+   */
+  private boolean consumeMatch(int invoked, int[] completed, int place) {
+    for (int at = place; at < completed.length; at++) {
+      int step = completed[at];
+      if (isRead(invoked) == isRead(step)
+          && values.second(nameAndKey(invoked)) == values.second(nameAndKey(step))
+          && (isRead(invoked) || values.last(invoked) == values.last(step))) {
+        completed[at] = completed[place];
         return true;
       }
     }
@@ -73,8 +77,9 @@ public final class TransactionSteps {
   private int[] steps(int value) {
     int[] steps = values.isList(value) ? values.elements(value) : new int[0];
     for (int step : steps) {
-      int access = access(step);
-      if (access == Values.NONE || !(isRead(step) || isAmong(values.first(access), writes))) {
+      int nameAndKey = nameAndKey(step);
+      if (nameAndKey == Values.NONE
+          || !(isRead(step) || isAmong(values.first(nameAndKey), writeNames))) {
         return new int[0];
       }
     }
@@ -82,13 +87,13 @@ public final class TransactionSteps {
   }
 
   /** The pair of a step's name and key; {@link Values#NONE} if it has none. */
-  private int access(int step) {
+  private int nameAndKey(int step) {
     int pair = values.first(step) == Values.NONE ? values.withoutLast(step) : step;
     return pair == Values.NONE || values.first(pair) == Values.NONE ? Values.NONE : pair;
   }
 
   private boolean isRead(int step) {
-    return isAmong(values.first(access(step)), reads);
+    return isAmong(values.first(nameAndKey(step)), readNames);
   }
 
   private static boolean isAmong(int name, int[] names) {

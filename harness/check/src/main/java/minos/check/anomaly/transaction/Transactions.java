@@ -23,10 +23,10 @@ public final class Transactions {
   /**
    * A write of a transaction.
    *
-   * @param place among the transaction's writes to the key, from 0
-   * @param last whether the transaction did not write the key again
+   * @param index its index among the transaction's writes to the key
+   * @param last whether it is the last of these writes
    */
-  public record Write(int transaction, int place, boolean last) {}
+  public record Write(int transaction, int index, boolean last) {}
 
   /**
    * What the history says about its transactions, apart from their steps.
@@ -34,12 +34,12 @@ public final class Transactions {
    * @param operations for each transaction, its operation in the columns
    * @param keys for each key, the number of its name among the values of the columns
    * @param hasReads whether any committed transaction has a read
-   * @param noun what reasons call a transaction
+   * @param noun the word for a transaction in messages
    */
   @SuppressWarnings("ArrayRecordComponent") // never compared
   record Source(
       Columns columns,
-      InitialValues beginning,
+      InitialValues initialValues,
       int[] operations,
       DenseNumbering keys,
       boolean areLists,
@@ -56,7 +56,9 @@ public final class Transactions {
   private @Nullable List<RecordedTransaction> all;
 
   /**
-   * @param values with the numbers that the steps use
+   * Indexes the steps by key.
+   *
+   * @param values the values whose numbers the steps use
    */
   Transactions(Source source, Values values, StepColumns steps) {
     this.source = source;
@@ -73,17 +75,17 @@ public final class Transactions {
    *
    * @param changed the steps of each transaction
    */
-  public Transactions with(List<List<MicroOp>> changed) {
-    Values more = values.copy();
-    StepColumns others = new StepColumns(size());
+  public Transactions withSteps(List<List<MicroOp>> changed) {
+    Values newValues = values.copy();
+    StepColumns newSteps = new StepColumns(size());
     for (List<MicroOp> transaction : changed) {
       for (MicroOp step : transaction) {
-        int value = step.number() == Values.NONE ? more.of(step.value()) : step.number();
-        others.add(step.reads(), step.key(), value);
+        int value = step.valueId() == Values.NONE ? newValues.of(step.value()) : step.valueId();
+        newSteps.add(step.reads(), step.key(), value);
       }
-      others.end();
+      newSteps.endTransaction();
     }
-    return new Transactions(source, more, others);
+    return new Transactions(source, newValues, newSteps);
   }
 
   /** Whether the keys have lists; otherwise they are registers. */
@@ -92,7 +94,7 @@ public final class Transactions {
   }
 
   /** Whether any committed transaction has a read. */
-  public boolean read() {
+  public boolean hasReads() {
     return source.hasReads();
   }
 
@@ -126,7 +128,7 @@ public final class Transactions {
     return columns.process(operations[transaction]);
   }
 
-  /** The transaction as the history has it. */
+  /** The operation of the history that represents the transaction. */
   public Operation operation(int transaction) {
     return columns.operation(operations[transaction]);
   }
@@ -164,10 +166,10 @@ public final class Transactions {
   }
 
   private RecordedTransaction create(int number) {
-    List<MicroOp> own = new ArrayList<>(steps.start(number + 1) - steps.start(number));
+    List<MicroOp> microOps = new ArrayList<>(steps.start(number + 1) - steps.start(number));
     for (int step = steps.start(number); step < steps.start(number + 1); step++) {
       int value = steps.value(step);
-      own.add(new MicroOp(steps.reads(step), steps.key(step), value, values.get(value)));
+      microOps.add(new MicroOp(steps.reads(step), steps.key(step), value, values.get(value)));
     }
     return new RecordedTransaction(
         number,
@@ -176,7 +178,7 @@ public final class Transactions {
         process(number),
         invoked(number),
         completed(number),
-        own);
+        microOps);
   }
 
   /** What a transaction did to one of its keys. */
@@ -197,12 +199,12 @@ public final class Transactions {
 
   /** The number of a register's initial value; {@link Values#NONE} if it does not occur. */
   public int initial(int key) {
-    return values.find(source.beginning().of(key(key)));
+    return values.find(source.initialValues().of(key(key)));
   }
 
   /** Whether the value is the initial value of a register. */
   public boolean isInitial(int key, @Nullable Object value) {
-    return !areLists() && Objects.equals(value, source.beginning().of(key(key)));
+    return !areLists() && Objects.equals(value, source.initialValues().of(key(key)));
   }
 
   /** The last write of a value to a key; empty if there is none. */
@@ -222,9 +224,9 @@ public final class Transactions {
     return writes.hasRepeated();
   }
 
-  /** The transaction that completed last; one that did not commit counts as of its invocation. */
-  public int lastToEnd(List<Integer> some) {
-    return some.stream()
+  /** The transaction that completed last; for an uncommitted transaction, its invocation counts. */
+  public int lastToEnd(List<Integer> candidates) {
+    return candidates.stream()
         .max(
             Comparator.comparingInt(
                 number -> isCommitted(number) ? completed(number) : invoked(number)))
@@ -233,15 +235,15 @@ public final class Transactions {
 
   /** Formats a transaction, such as {@code process 3's txn (ops 12-17)}. */
   public Reason describe(int number) {
-    String fate = isCommitted(number) ? "" : isAborted(number) ? "aborted" : "outcome unknown";
-    return Reason.naming(operation(number), source.noun(), fate);
+    String outcome = isCommitted(number) ? "" : isAborted(number) ? "aborted" : "outcome unknown";
+    return Reason.naming(operation(number), source.noun(), outcome);
   }
 
   /**
-   * The end of a sentence about a read and the only write of its value, if that came too late to be
-   * the source; otherwise empty.
+   * A suffix for a message if the only write of a value began after its read had ended; otherwise
+   * empty.
    */
-  public String noteIfLater(int writer, int reader) {
+  public String lateWriteHint(int writer, int reader) {
     return columns.hasRealTime() && get(writer).invoked() > get(reader).completed()
         ? ", and this only write of it began after the read had ended; so the value may be left"
             + " from an earlier run"

@@ -20,10 +20,10 @@ final class WriteIndex {
    * Numbers the pairs of a key and a written value; filled when somebody asks for a write, since
    * most histories do not need it.
    */
-  private final DenseNumbering written = new DenseNumbering();
+  private final DenseNumbering pairIds = new DenseNumbering();
 
   /** For each pair, the step of its latest write. */
-  private int @Nullable [] latest;
+  private int @Nullable [] latestWrite;
 
   WriteIndex(Transactions transactions) {
     steps = transactions.steps();
@@ -61,19 +61,19 @@ final class WriteIndex {
     if (value == Values.NONE) {
       return Optional.empty();
     }
-    if (latest == null) {
-      latest = new int[steps.size()];
+    if (latestWrite == null) {
+      latestWrite = new int[steps.size()];
       for (int step = 0; step < steps.size(); step++) {
         if (!steps.reads(step)) {
-          latest[written.of(pair(steps.key(step), steps.value(step)))] = step;
+          latestWrite[pairIds.of(pair(steps.key(step), steps.value(step)))] = step;
         }
       }
     }
-    int number = written.find(pair(key, value));
+    int number = pairIds.find(pair(key, value));
     if (number < 0) {
       return Optional.empty();
     }
-    int step = latest[number];
+    int step = latestWrite[number];
     return Optional.of(
         new Write(steps.transaction(step), steps.writesBefore(step), !steps.isWrittenAgain(step)));
   }

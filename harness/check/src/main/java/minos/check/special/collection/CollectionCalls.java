@@ -21,12 +21,13 @@ import minos.history.Values;
  * The elements that each call added to a grow-only set or list, and those that each read returned.
  *
  * @param element what each call added; {@link #NONE} for a read
- * @param read what each completed read found, in its order; empty for other calls
+ * @param readResults what each completed read found, in its order; empty for other calls
  * @param reads the completed reads
  * @param adders for each element, the calls that added it, in order of invocation
  */
 @SuppressWarnings("ArrayRecordComponent") // internal to the checkers, never compared
-record CollectionCalls(Calls calls, int[] element, int[][] read, int[] reads, int[][] adders) {
+record CollectionCalls(
+    Calls calls, int[] element, int[][] readResults, int[] reads, int[][] adders) {
   static final int NONE = -1;
   private static final int[] NOTHING = {};
 
@@ -68,7 +69,7 @@ record CollectionCalls(Calls calls, int[] element, int[][] read, int[] reads, in
     int[] found = new int[list.size()];
     for (int i = 0; i < found.length; i++) {
       int value = values.find(list.get(i));
-      // what nobody ever named has no number: it is told apart from all that have one
+      // A value without a number gets a negative key, which differs from all numbered values.
       found[i] = numbers.of(value == Values.NONE ? -1L - i : value);
     }
     return found;
@@ -77,15 +78,15 @@ record CollectionCalls(Calls calls, int[] element, int[][] read, int[] reads, in
   /** The reads that returned before an event, the shortest result first. */
   int[] shortestFirst(int limit) {
     int[] returned = IntStream.of(reads).filter(call -> calls.returned()[call] <= limit).toArray();
-    return Indices.sorted(returned, call -> read[call].length);
+    return Indices.sorted(returned, call -> readResults[call].length);
   }
 
   /**
    * The place in a read of an element whose addition had not begun; {@link #NONE} if there is none.
    */
-  int unfounded(int call, int limit) {
-    for (int place = 0; place < read[call].length; place++) {
-      int[] added = adders[read[call][place]];
+  int indexOfUnadded(int call, int limit) {
+    for (int place = 0; place < readResults[call].length; place++) {
+      int[] added = adders[readResults[call][place]];
       if (added.length == 0 || calls.invoked()[added[0]] > limit) {
         return place;
       }
@@ -95,8 +96,8 @@ record CollectionCalls(Calls calls, int[] element, int[][] read, int[] reads, in
 
   private BitSet elements(int call) {
     BitSet elements = new BitSet();
-    for (int is : read[call]) {
-      elements.set(is);
+    for (int id : readResults[call]) {
+      elements.set(id);
     }
     return elements;
   }
@@ -109,7 +110,7 @@ record CollectionCalls(Calls calls, int[] element, int[][] read, int[] reads, in
   }
 
   /** The reads that returned before an event, but without a result. */
-  int[] silentReads(int last) {
+  int[] readsWithoutResult(int last) {
     return Indices.where(
         element.length,
         call ->
@@ -120,17 +121,18 @@ record CollectionCalls(Calls calls, int[] element, int[][] read, int[] reads, in
 
   /**
    * Returns the additions of all elements that the longest read before an event found, and all
-   * reads that found no more. Later reads find at least as much, in the same order, and elements
-   * that it did not find are added after it. So later calls cannot tell the object from one that
-   * began with what that read found.
+   * reads that found no more. Later reads find at least as much, in the same order, and all other
+   * elements are added after that read. So later calls can be checked with its result as the
+   * initial state.
    *
-   * @param rank of the event: calls that began before it have returned or never will
+   * @param rank the event's rank; calls that began before it have returned or never will
    */
   Forgettable forgettable(int rank) {
     int longest = NONE;
     for (int call : reads) {
-      boolean isOver = calls.returned()[call] < rank;
-      if (isOver && (longest == NONE || read[call].length > read[longest].length)) {
+      boolean hasReturned = calls.returned()[call] < rank;
+      if (hasReturned
+          && (longest == NONE || readResults[call].length > readResults[longest].length)) {
         longest = call;
       }
     }
@@ -141,17 +143,21 @@ record CollectionCalls(Calls calls, int[] element, int[][] read, int[] reads, in
     BitSet past = new BitSet();
     for (int call = 0; call < element.length; call++) {
       boolean puts = element[call] != NONE;
-      past.set(call, puts ? found.get(element[call]) : read[call].length <= read[longest].length);
+      past.set(
+          call,
+          puts
+              ? found.get(element[call])
+              : readResults[call].length <= readResults[longest].length);
     }
     Columns columns = calls.columns();
-    Object left = columns.values().get(columns.result(calls.op()[longest]));
-    return new Forgettable(past, Optional.ofNullable(left));
+    Object resultingState = columns.values().get(columns.result(calls.op()[longest]));
+    return new Forgettable(past, Optional.ofNullable(resultingState));
   }
 
   /** Creates the contradiction that a read found an element before its addition had begun. */
-  Contradiction unfoundedClash(int call, int limit) {
-    int place = unfounded(call, limit);
-    int[] putters = adders[read[call][place]];
+  Contradiction unaddedContradiction(int call, int limit) {
+    int place = indexOfUnadded(call, limit);
+    int[] putters = adders[readResults[call][place]];
     int late = putters.length == 0 ? SpecializedAlgorithm.NO_CALL : putters[0];
 
     Object value =
@@ -169,11 +175,11 @@ record CollectionCalls(Calls calls, int[] element, int[][] read, int[] reads, in
   }
 
   /** Creates the contradiction that each of two reads lacks an element that the other found. */
-  Contradiction apart(int one, int other) {
+  Contradiction incompatibleReads(int one, int other) {
     int[] puts =
         IntStream.of(missing(one, other), missing(other, one))
-            .filter(is -> is != NONE)
-            .map(is -> adders[is][0])
+            .filter(id -> id != NONE)
+            .map(id -> adders[id][0])
             .toArray();
     List<Operation> added = IntStream.of(puts).mapToObj(calls::operation).toList();
     return Contradiction.of(
@@ -187,9 +193,9 @@ record CollectionCalls(Calls calls, int[] element, int[][] read, int[] reads, in
    *
    * @param witness a read that shows the order, if both calls add elements
    */
-  Contradiction clash(RealTimeOrderCheck.Inversion swapped, int witness) {
-    int early = swapped.early();
-    int late = swapped.late();
+  Contradiction inversionContradiction(RealTimeOrderCheck.Inversion inversion, int witness) {
+    int early = inversion.early();
+    int late = inversion.late();
     Operation first = calls.operation(late);
     Operation second = calls.operation(early);
     if (element[early] == NONE) {

@@ -41,12 +41,12 @@ public final class ElementwiseSetSearch {
 
   private final int[][] ranks;
 
-  private final int[] inPart;
+  private final int[] indexInElement;
 
   private ElementwiseSetSearch(Calls calls, int[] element, int[] kind, int elements) {
     this.calls = calls;
     this.kind = kind;
-    inPart = new int[calls.size()];
+    indexInElement = new int[calls.size()];
     callsOf = Indices.grouped(element.length, elements, call -> element[call]).split();
     int[] events = calls.events();
     ranks = Indices.grouped(events.length, elements, rank -> element[events[rank] >> 1]).split();
@@ -83,24 +83,28 @@ public final class ElementwiseSetSearch {
     Columns columns = calls.columns();
     int op = calls.op()[call];
     String f = calls.f(call);
-    Optional<Boolean> truth = calls.isCrashed(call) ? Optional.empty() : truth(columns, f, op);
+    Optional<Boolean> booleanResult =
+        calls.isCrashed(call) ? Optional.empty() : booleanResult(columns, f, op);
     return switch (f) {
-      case "add" -> Optional.of(changes(truth.map(added -> added ? ABSENT : PRESENT), PRESENT));
-      case "remove" -> Optional.of(changes(truth.map(gone -> gone ? PRESENT : ABSENT), ABSENT));
+      case "add" ->
+          Optional.of(updateKind(booleanResult.map(added -> added ? ABSENT : PRESENT), PRESENT));
+      case "remove" ->
+          Optional.of(updateKind(booleanResult.map(gone -> gone ? PRESENT : ABSENT), ABSENT));
       case "contains" ->
-          Optional.of(kind(truth.orElse(false) ? PRESENT : ABSENT, RegisterTransitions.ANY));
+          Optional.of(
+              kind(booleanResult.orElse(false) ? PRESENT : ABSENT, RegisterTransitions.ANY));
       default -> Optional.empty();
     };
   }
 
   /** Like {@link Elements#truth}, but without creating an object for the most common form. */
-  private static Optional<Boolean> truth(Columns columns, String f, int op) {
+  private static Optional<Boolean> booleanResult(Columns columns, String f, int op) {
     Values values = columns.values();
     int result = columns.result(op);
     if (values.first(result) == columns.argument(op)) {
-      Object truth = values.get(values.second(result));
-      if (truth instanceof Boolean said) {
-        return Optional.of(said);
+      Object booleanResult = values.get(values.second(result));
+      if (booleanResult instanceof Boolean answer) {
+        return Optional.of(answer);
       }
     }
     Object argument = values.get(columns.argument(op));
@@ -111,13 +115,13 @@ public final class ElementwiseSetSearch {
    * Returns the kind of an addition or removal; a call that does not change the element counts as a
    * read.
    */
-  private static int changes(Optional<Integer> found, int left) {
+  private static int updateKind(Optional<Integer> found, int written) {
     int finds = found.orElse(RegisterTransitions.ANY);
-    return kind(finds, finds == left ? RegisterTransitions.ANY : left);
+    return kind(finds, finds == written ? RegisterTransitions.ANY : written);
   }
 
-  private static int kind(int found, int left) {
-    return 3 * (found + 1) + left + 1;
+  private static int kind(int found, int written) {
+    return 3 * (found + 1) + written + 1;
   }
 
   public boolean observes() {
@@ -129,22 +133,22 @@ public final class ElementwiseSetSearch {
    * The result for the whole set. If several elements have no explanation, it names the call that
    * returned first.
    *
-   * @param refuted the contradiction, if any
+   * @param counterexample the contradiction, if any
    */
-  public record Answer(Optional<Counterexample> refuted, Optional<String> unknown) {}
+  public record Answer(Optional<Counterexample> counterexample, Optional<String> unknownReason) {}
 
   public Answer check(SearchBudget budget) {
     Optional<Counterexample> first = Optional.empty();
-    Optional<String> unknown = Optional.empty();
-    for (int part = 0; part < ranks.length; part++) {
-      CallsByObject.SearchInput judged = judged(part);
-      switch (LinearizationSearch.search(judged.calls(), judged.steps(), budget)) {
-        case SearchResult.Explained() -> {}
+    Optional<String> unknownReason = Optional.empty();
+    for (int element = 0; element < ranks.length; element++) {
+      CallsByObject.SearchInput input = searchInput(element);
+      switch (LinearizationSearch.search(input.calls(), input.transitions(), budget)) {
+        case SearchResult.Linearizable() -> {}
         case SearchResult.Exhausted exhausted ->
-            unknown = Optional.of(exhausted.reason(judged.calls(), budget));
+            unknownReason = Optional.of(exhausted.reason(input.calls(), budget));
         case SearchResult.Refused refused -> {
           Counterexample found =
-              new RefutationFinder(new Elements(), judged.calls(), judged.steps(), refused)
+              new RefutationFinder(new Elements(), input.calls(), input.transitions(), refused)
                   .explain(budget);
           if (first.isEmpty() || returned(found) < returned(first.get())) {
             first = Optional.of(found);
@@ -152,20 +156,20 @@ public final class ElementwiseSetSearch {
         }
       }
     }
-    return new Answer(first, unknown);
+    return new Answer(first, unknownReason);
   }
 
   /**
-   * Returns an order that explains all calls; empty if time or memory ran out. Only for sets
-   * without a contradiction. Nothing is refuted.
+   * Returns an order that explains all calls; empty if time or memory ran out. To be called only if
+   * there is no contradiction.
    */
   public Optional<int[]> order(SearchBudget budget) {
     List<Integer> done = new ArrayList<>();
     List<Long> moments = new ArrayList<>();
-    for (int part = 0; part < ranks.length; part++) {
-      int[] members = callsOf[part];
-      CallsByObject.SearchInput judged = judged(part);
-      Optional<int[]> order = LinearizationSearch.order(judged.calls(), judged.steps(), budget);
+    for (int element = 0; element < ranks.length; element++) {
+      int[] members = callsOf[element];
+      CallsByObject.SearchInput input = searchInput(element);
+      Optional<int[]> order = LinearizationSearch.order(input.calls(), input.transitions(), budget);
       if (order.isEmpty()) {
         return Optional.empty();
       }
@@ -184,38 +188,38 @@ public final class ElementwiseSetSearch {
     return found.refused().completion().orElseThrow().index();
   }
 
-  private CallsByObject.SearchInput judged(int part) {
-    int[] members = callsOf[part];
+  private CallsByObject.SearchInput searchInput(int element) {
+    int[] members = callsOf[element];
     int[] op = new int[members.length];
     int[] kinds = new int[members.length];
     for (int at = 0; at < members.length; at++) {
-      inPart[members[at]] = at;
+      indexInElement[members[at]] = at;
       op[at] = calls.op()[members[at]];
       kinds[at] = kind[members[at]];
     }
-    int[] events = new int[ranks[part].length];
+    int[] events = new int[ranks[element].length];
     for (int at = 0; at < events.length; at++) {
-      int event = calls.events()[ranks[part][at]];
-      events[at] = 2 * inPart[event >> 1] + (event & 1);
+      int event = calls.events()[ranks[element][at]];
+      events[at] = 2 * indexInElement[event >> 1] + (event & 1);
     }
-    Calls some = Calls.ranked(calls.columns(), op, kinds, KINDS, events);
-    return new CallsByObject.SearchInput(some, steps(some));
+    Calls elementCalls = Calls.ranked(calls.columns(), op, kinds, KINDS, events);
+    return new CallsByObject.SearchInput(elementCalls, transitions(elementCalls));
   }
 
-  private static RegisterTransitions steps(Calls part) {
+  private static RegisterTransitions transitions(Calls elementCalls) {
     int[] found = new int[KINDS];
-    int[] left = new int[KINDS];
+    int[] written = new int[KINDS];
     for (int number = 0; number < KINDS; number++) {
       found[number] = number / 3 - 1;
-      left[number] = number % 3 - 1;
+      written[number] = number % 3 - 1;
     }
-    Columns columns = part.columns();
-    Object about = columns.values().get(columns.argument(part.op()[0]));
+    Columns columns = elementCalls.columns();
+    Object element = columns.values().get(columns.argument(elementCalls.op()[0]));
     return new RegisterTransitions(
         found,
-        left,
+        written,
         2,
-        state -> (state == PRESENT ? "a set with " : "a set without ") + about,
+        state -> (state == PRESENT ? "a set with " : "a set without ") + element,
         ABSENT);
   }
 }

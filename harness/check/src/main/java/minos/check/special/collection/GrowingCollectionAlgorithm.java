@@ -27,8 +27,8 @@ import minos.report.picture.Contradiction;
  * unknown outcome happened if some read found an element that nobody else added; otherwise it can
  * be left out.
  */
-public record GrowingCollectionAlgorithm(Calls calls, CollectionCalls readings, boolean isList)
-    implements SpecializedAlgorithm {
+public record GrowingCollectionAlgorithm(
+    Calls calls, CollectionCalls collectionCalls, boolean isList) implements SpecializedAlgorithm {
 
   /**
    * Creates the algorithm; empty if some call does not belong to such a set, or if the result of a
@@ -36,7 +36,7 @@ public record GrowingCollectionAlgorithm(Calls calls, CollectionCalls readings, 
    */
   public static Optional<SpecializedAlgorithm> ofSet(Calls calls) {
     return CollectionCalls.of(calls, "add")
-        .map(readings -> new GrowingCollectionAlgorithm(calls, readings, false));
+        .map(collectionCalls -> new GrowingCollectionAlgorithm(calls, collectionCalls, false));
   }
 
   /**
@@ -45,118 +45,135 @@ public record GrowingCollectionAlgorithm(Calls calls, CollectionCalls readings, 
    */
   public static Optional<SpecializedAlgorithm> ofList(Calls calls) {
     return CollectionCalls.of(calls, "append")
-        .filter(readings -> Arrays.stream(readings.adders()).allMatch(adders -> adders.length <= 1))
-        .map(readings -> new GrowingCollectionAlgorithm(calls, readings, true));
+        .filter(collectionCalls ->
+            Arrays.stream(collectionCalls.adders()).allMatch(adders -> adders.length <= 1))
+        .map(collectionCalls -> new GrowingCollectionAlgorithm(calls, collectionCalls, true));
   }
 
   @Override
   public boolean observes() {
-    return readings.reads().length > 0;
+    return collectionCalls.reads().length > 0;
   }
 
   @Override
   public Forgettable forgettable(int rank) {
-    return readings.forgettable(rank);
+    return collectionCalls.forgettable(rank);
   }
 
   @Override
   public Optional<Contradiction> contradiction(int last) {
-    int[] reads = readings.shortestFirst(last);
+    int[] reads = collectionCalls.shortestFirst(last);
     for (int i = 0; i < reads.length; i++) {
-      if (readings.unfounded(reads[i], last) != CollectionCalls.NONE) {
-        return Optional.of(readings.unfoundedClash(reads[i], last));
+      if (collectionCalls.indexOfUnadded(reads[i], last) != CollectionCalls.NONE) {
+        return Optional.of(collectionCalls.unaddedContradiction(reads[i], last));
       }
       if (i > 0 && !isPartOf(reads[i - 1], reads[i])) {
-        return Optional.of(readings.apart(reads[i - 1], reads[i]));
+        return Optional.of(collectionCalls.incompatibleReads(reads[i - 1], reads[i]));
       }
     }
-    int[] place = places(reads);
-    RealTimeOrderCheck sequence = new RealTimeOrderCheck(calls, unread(reads) + 1, last);
-    for (int call = 0; call < place.length; call++) {
-      if (place[call] != NO_CALL) {
-        sequence.after(call, place[call]);
+    int[] position = positions(reads);
+    RealTimeOrderCheck realTimeCheck =
+        new RealTimeOrderCheck(calls, unreadPosition(reads) + 1, last);
+    for (int call = 0; call < position.length; call++) {
+      if (position[call] != NO_CALL) {
+        realTimeCheck.recordReturn(call, position[call]);
         if (!addsAgain(call)) {
-          sequence.before(call, place[call]);
+          realTimeCheck.recordInvocation(call, position[call]);
         }
       }
     }
-    return sequence
+    return realTimeCheck
         .inversion()
-        .map(swapped -> readings.clash(swapped, witness(reads, place, swapped.early())));
+        .map(inversion ->
+            collectionCalls.inversionContradiction(
+                inversion, witness(reads, position, inversion.early())));
   }
 
   @Override
   public int[] order(int last) {
-    int[] reads = readings.shortestFirst(last);
-    int[] place = places(reads);
+    int[] reads = collectionCalls.shortestFirst(last);
+    int[] position = positions(reads);
     IntStream.Builder placed = IntStream.builder();
-    IntStream.Builder again = IntStream.builder();
-    for (int call = 0; call < place.length; call++) {
+    IntStream.Builder repeatedAdds = IntStream.builder();
+    for (int call = 0; call < position.length; call++) {
       boolean hasReturned = calls.returned()[call] <= last;
-      if (place[call] == unread(reads) ? hasReturned : place[call] != NO_CALL && !addsAgain(call)) {
+      if (position[call] == unreadPosition(reads)
+          ? hasReturned
+          : position[call] != NO_CALL && !addsAgain(call)) {
         placed.add(call);
       } else if (hasReturned && addsAgain(call)) {
-        again.add(call);
+        repeatedAdds.add(call);
       }
     }
-    int[] others = again.build().toArray();
+    int[] others = repeatedAdds.build().toArray();
     int[] after = IntStream.of(others).map(this::firstAdder).toArray();
-    int[] order = Indices.sorted(placed.build().toArray(), call -> place[call]);
+    int[] order = Indices.sorted(placed.build().toArray(), call -> position[call]);
     return CallSorting.insert(
-        calls, CallSorting.insert(calls, order, others, after), readings.silentReads(last));
+        calls,
+        CallSorting.insert(calls, order, others, after),
+        collectionCalls.readsWithoutResult(last));
   }
 
   private boolean isPartOf(int shorter, int longer) {
-    int[] part = readings.read()[shorter];
+    int[] part = collectionCalls.readResults()[shorter];
     return isList
-        ? Arrays.equals(part, 0, part.length, readings.read()[longer], 0, part.length)
-        : readings.missing(shorter, longer) == CollectionCalls.NONE;
+        ? Arrays.equals(part, 0, part.length, collectionCalls.readResults()[longer], 0, part.length)
+        : collectionCalls.missing(shorter, longer) == CollectionCalls.NONE;
   }
 
   /**
-   * The place of each call in the known order; {@link #NO_CALL} for a read that is not among these.
-   * A read of n elements has the place 2n, and the n-th append to a list 2n - 1. An addition to a
-   * set comes right before the first read that found its element.
+   * The position of each call in the known order; {@link #NO_CALL} for a read that is not among the
+   * given reads. A read of n elements has position 2n, and the n-th append to a list 2n - 1. An
+   * addition to a set comes right before the first read that found its element.
    */
-  private int[] places(int[] reads) {
-    int[] place = new int[calls.size()];
+  private int[] positions(int[] reads) {
+    int[] position = new int[calls.size()];
     Arrays.setAll(
-        place, call -> readings.element()[call] == CollectionCalls.NONE ? NO_CALL : unread(reads));
+        position,
+        call ->
+            collectionCalls.element()[call] == CollectionCalls.NONE
+                ? NO_CALL
+                : unreadPosition(reads));
     BitSet placed = new BitSet();
     for (int read : reads) {
-      int[] found = readings.read()[read];
-      place[read] = 2 * found.length;
+      int[] found = collectionCalls.readResults()[read];
+      position[read] = 2 * found.length;
       for (int at = 0; at < found.length; at++) {
         if (!placed.get(found[at])) {
           placed.set(found[at]);
-          for (int adder : readings.adders()[found[at]]) {
-            place[adder] = isList ? 2 * at + 1 : place[read] - 1;
+          for (int adder : collectionCalls.adders()[found[at]]) {
+            position[adder] = isList ? 2 * at + 1 : position[read] - 1;
           }
         }
       }
     }
-    return place;
+    return position;
   }
 
-  /** The place of the additions that no read found, which is the last one. */
-  private int unread(int[] reads) {
-    return reads.length == 0 ? 1 : 2 * readings.read()[reads[reads.length - 1]].length + 1;
+  /** The last position, which holds the additions that no read found. */
+  private int unreadPosition(int[] reads) {
+    return reads.length == 0
+        ? 1
+        : 2 * collectionCalls.readResults()[reads[reads.length - 1]].length + 1;
   }
 
   /**
    * A read that shows the place of a call: the longest one of a list, or the first that suffices.
    */
-  private int witness(int[] reads, int[] place, int call) {
+  private int witness(int[] reads, int[] position, int call) {
     return isList
         ? reads[reads.length - 1]
-        : IntStream.of(reads).filter(read -> place[read] >= place[call]).findFirst().orElseThrow();
+        : IntStream.of(reads)
+            .filter(read -> position[read] >= position[call])
+            .findFirst()
+            .orElseThrow();
   }
 
   private boolean addsAgain(int call) {
-    return readings.element()[call] != CollectionCalls.NONE && firstAdder(call) != call;
+    return collectionCalls.element()[call] != CollectionCalls.NONE && firstAdder(call) != call;
   }
 
   private int firstAdder(int call) {
-    return readings.adders()[readings.element()[call]][0];
+    return collectionCalls.adders()[collectionCalls.element()[call]][0];
   }
 }

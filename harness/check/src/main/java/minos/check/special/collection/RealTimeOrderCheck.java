@@ -6,8 +6,8 @@ import minos.check.calls.Calls;
 
 /**
  * Checks whether a known order of calls agrees with real time. Several calls may share a place in
- * the order. It contradicts real time if some call returned before another one began that has an
- * earlier place.
+ * the order. The order contradicts real time if a call returned before a call with an earlier place
+ * began.
  */
 final class RealTimeOrderCheck {
   private static final int NONE = -1;
@@ -22,6 +22,8 @@ final class RealTimeOrderCheck {
   private final int[] returnedFirst;
 
   /**
+   * Creates a check without calls.
+   *
    * @param limit the rank of the last visible event
    */
   RealTimeOrderCheck(Calls calls, int places, int limit) {
@@ -34,14 +36,14 @@ final class RealTimeOrderCheck {
   }
 
   /** Records that the call took effect before all calls with later positions. */
-  void before(int call, int place) {
+  void recordInvocation(int call, int place) {
     if (begunLast[place] == NONE || calls.invoked()[call] > calls.invoked()[begunLast[place]]) {
       begunLast[place] = call;
     }
   }
 
   /** Records that the call took effect after all calls with earlier positions. */
-  void after(int call, int place) {
+  void recordReturn(int call, int place) {
     boolean returned = calls.returned()[call] <= limit;
     if (returned
         && (returnedFirst[place] == NONE

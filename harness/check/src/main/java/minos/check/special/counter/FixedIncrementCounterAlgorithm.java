@@ -28,15 +28,16 @@ import minos.model.Counter;
  * nothing, so the earliest deadline can go first. So if a read fails with this choice, it fails in
  * every order.
  *
- * @param found for each call, how many additions it found; -1 for an addition
- * @param unit what each addition adds
+ * @param observedAdds for each call, how many additions it found; -1 for an addition
+ * @param increment what each addition adds
  */
 @SuppressWarnings("ArrayRecordComponent") // internal to the checkers, never compared
-public record FixedIncrementCounterAlgorithm(Calls calls, long[] found, long initial, long unit)
+public record FixedIncrementCounterAlgorithm(
+    Calls calls, long[] observedAdds, long initial, long increment)
     implements SpecializedAlgorithm {
   private static final int NAMED_MAX = 32;
-  private static final long ADDS = -1;
-  private static final long FOUND_NOTHING = -2;
+  private static final long ADDITION = -1;
+  private static final long NO_RESULT = -2;
 
   /** Stands for a result that no number of additions gives. */
   private static final long IMPOSSIBLE = Long.MAX_VALUE;
@@ -47,35 +48,35 @@ public record FixedIncrementCounterAlgorithm(Calls calls, long[] found, long ini
    */
   public static Optional<SpecializedAlgorithm> of(Calls calls, long initial) {
     Columns columns = calls.columns();
-    long[] found = new long[calls.size()];
-    long unit = 0;
-    for (int call = 0; call < found.length; call++) {
+    long[] observedAdds = new long[calls.size()];
+    long increment = 0;
+    for (int call = 0; call < observedAdds.length; call++) {
       int op = calls.op()[call];
       Optional<Long> added = added(columns, op);
       if (added.isPresent()) {
-        if (added.get() == 0 || (unit != 0 && unit != added.get())) {
+        if (added.get() == 0 || (increment != 0 && increment != added.get())) {
           return Optional.empty();
         }
-        unit = added.get();
-        found[call] = ADDS;
+        increment = added.get();
+        observedAdds[call] = ADDITION;
       }
     }
-    for (int call = 0; call < found.length; call++) {
+    for (int call = 0; call < observedAdds.length; call++) {
       int op = calls.op()[call];
-      if (found[call] != ADDS) {
+      if (observedAdds[call] != ADDITION) {
         if (!calls.f(call).equals("read")) {
           return Optional.empty();
         }
-        found[call] = FOUND_NOTHING;
+        observedAdds[call] = NO_RESULT;
         if (!calls.isCrashed(call) && columns.result(op) != Values.NIL) {
           if (!(columns.values().get(columns.result(op)) instanceof Long count)) {
             return Optional.empty();
           }
-          found[call] = additions(count, initial, unit);
+          observedAdds[call] = additions(count, initial, increment);
         }
       }
     }
-    return Optional.of(new FixedIncrementCounterAlgorithm(calls, found, initial, unit));
+    return Optional.of(new FixedIncrementCounterAlgorithm(calls, observedAdds, initial, increment));
   }
 
   private static Optional<Long> added(Columns columns, int op) {
@@ -86,25 +87,25 @@ public record FixedIncrementCounterAlgorithm(Calls calls, long[] found, long ini
     }
   }
 
-  private static long additions(long count, long initial, long unit) {
-    long more = count - initial;
-    if (more == 0) {
+  private static long additions(long count, long initial, long increment) {
+    long difference = count - initial;
+    if (difference == 0) {
       return 0;
     }
-    boolean overflows = ((count ^ initial) & (count ^ more)) < 0;
-    return unit != 0 && !overflows && more % unit == 0 && more / unit > 0
-        ? more / unit
+    boolean overflows = ((count ^ initial) & (count ^ difference)) < 0;
+    return increment != 0 && !overflows && difference % increment == 0 && difference / increment > 0
+        ? difference / increment
         : IMPOSSIBLE;
   }
 
   @Override
   public boolean observes() {
-    return Arrays.stream(found).anyMatch(count -> count != ADDS && count != FOUND_NOTHING);
+    return Arrays.stream(observedAdds).anyMatch(count -> count != ADDITION && count != NO_RESULT);
   }
 
   @Override
   public Optional<Contradiction> contradiction(int last) {
-    return new Count(last).clash();
+    return new GreedyPass(last).findContradiction();
   }
 
   /**
@@ -113,20 +114,21 @@ public record FixedIncrementCounterAlgorithm(Calls calls, long[] found, long ini
    */
   @Override
   public Forgettable forgettable(int rank) {
-    Count count = new Count(rank - 1);
-    if (count.clash().isPresent()) {
+    GreedyPass pass = new GreedyPass(rank - 1);
+    if (pass.findContradiction().isPresent()) {
       throw new IllegalStateException("no call can be forgotten after a contradiction");
     }
-    long done = count.leftAt.size();
-    BitSet past = (BitSet) count.done.clone();
-    for (int call = 0; call < found.length && calls.invoked()[call] < rank; call++) {
-      if (found[call] != ADDS && (calls.returned()[call] < rank || found[call] <= done)) {
+    long done = pass.incrementRanks.size();
+    BitSet past = (BitSet) pass.done.clone();
+    for (int call = 0; call < observedAdds.length && calls.invoked()[call] < rank; call++) {
+      if (observedAdds[call] != ADDITION
+          && (calls.returned()[call] < rank || observedAdds[call] <= done)) {
         past.set(call);
       }
     }
     try {
       return new Forgettable(
-          past, Optional.of(Math.addExact(initial, Math.multiplyExact(unit, done))));
+          past, Optional.of(Math.addExact(initial, Math.multiplyExact(increment, done))));
     } catch (ArithmeticException e) {
       return Forgettable.NONE;
     }
@@ -134,98 +136,100 @@ public record FixedIncrementCounterAlgorithm(Calls calls, long[] found, long ini
 
   @Override
   public int[] order(int last) {
-    Count count = new Count(last);
-    if (count.clash().isPresent()) {
+    GreedyPass pass = new GreedyPass(last);
+    if (pass.findContradiction().isPresent()) {
       throw new IllegalStateException("contradictory calls have no order");
     }
     int[] place = new int[calls.size()];
-    BitSet silent = new BitSet();
+    BitSet readsWithoutResult = new BitSet();
     BitSet placed = new BitSet();
-    for (int i = 0; i < count.order.size(); i++) {
-      place[count.order.get(i)] = 2 * i + 1;
-      placed.set(count.order.get(i));
+    for (int i = 0; i < pass.order.size(); i++) {
+      place[pass.order.get(i)] = 2 * i + 1;
+      placed.set(pass.order.get(i));
     }
     for (int call = 0; call < place.length; call++) {
-      if (found[call] != ADDS && calls.returned()[call] <= last) {
-        boolean says = found[call] != FOUND_NOTHING;
-        place[call] = says ? (int) (2 * found[call]) : 0;
-        placed.set(call, says);
-        silent.set(call, !says);
+      if (observedAdds[call] != ADDITION && calls.returned()[call] <= last) {
+        boolean hasResult = observedAdds[call] != NO_RESULT;
+        place[call] = hasResult ? (int) (2 * observedAdds[call]) : 0;
+        placed.set(call, hasResult);
+        readsWithoutResult.set(call, !hasResult);
       }
     }
     return CallSorting.insert(
         calls,
         Indices.sorted(placed.stream().toArray(), call -> place[call]),
-        silent.stream().toArray());
+        readsWithoutResult.stream().toArray());
   }
 
   /** One pass over the events. */
-  private final class Count {
+  private final class GreedyPass {
     private final int last;
     private final BitSet done = new BitSet();
     private final PriorityQueue<Long> open = new PriorityQueue<>();
 
     private final List<Integer> order = new ArrayList<>();
 
-    /** For each count, the rank of the event at which it ended. */
-    private final List<Integer> leftAt = new ArrayList<>();
+    /** For each count, the rank of the event at which the counter moved past it. */
+    private final List<Integer> incrementRanks = new ArrayList<>();
 
-    Count(int last) {
+    GreedyPass(int last) {
       this.last = last;
     }
 
-    Optional<Contradiction> clash() {
+    Optional<Contradiction> findContradiction() {
       for (int rank = 0; rank < calls.events().length && rank <= last; rank++) {
         int call = calls.events()[rank] >> 1;
         boolean ends = (calls.events()[rank] & 1) == 1;
-        if (found[call] == ADDS) {
+        if (observedAdds[call] == ADDITION) {
           if (!ends) {
             open.add((long) calls.returned()[call] << 32 | call);
           } else if (!done.get(call)) {
-            move(call, rank);
+            applyAddition(call, rank);
           }
-        } else if (ends && found[call] != FOUND_NOTHING && !isFound(call, rank)) {
-          return Optional.of(found[call] > leftAt.size() ? tooFew(call) : tooMany(call));
+        } else if (ends && observedAdds[call] != NO_RESULT && !trySatisfyRead(call, rank)) {
+          return Optional.of(
+              observedAdds[call] > incrementRanks.size() ? readTooHigh(call) : readTooLow(call));
         }
       }
       return Optional.empty();
     }
 
-    private void move(int addition, int rank) {
+    private void applyAddition(int addition, int rank) {
       done.set(addition);
       order.add(addition);
-      leftAt.add(rank);
+      incrementRanks.add(rank);
     }
 
     /**
      * Performs the additions that a read needs, and returns whether the counter had the read's
      * result while the read was open.
      */
-    private boolean isFound(int read, int rank) {
-      while (leftAt.size() < found[read] && !open.isEmpty()) {
+    private boolean trySatisfyRead(int read, int rank) {
+      while (incrementRanks.size() < observedAdds[read] && !open.isEmpty()) {
         int next = (int) (long) open.poll();
         if (!done.get(next)) {
-          move(next, rank);
+          applyAddition(next, rank);
         }
       }
-      return leftAt.size() == found[read]
-          || (leftAt.size() > found[read] && leftAt.get((int) found[read]) > calls.invoked()[read]);
+      return incrementRanks.size() == observedAdds[read]
+          || (incrementRanks.size() > observedAdds[read]
+              && incrementRanks.get((int) observedAdds[read]) > calls.invoked()[read]);
     }
 
-    private Contradiction tooFew(int read) {
+    private Contradiction readTooHigh(int read) {
       int begun = done.cardinality();
       BitSet named = begun <= NAMED_MAX ? (BitSet) done.clone() : new BitSet();
-      return miscounted(read, found[read] == IMPOSSIBLE ? -1 : begun, true, named);
+      return miscounted(read, observedAdds[read] == IMPOSSIBLE ? -1 : begun, true, named);
     }
 
-    private Contradiction tooMany(int read) {
+    private Contradiction readTooLow(int read) {
       BitSet before = new BitSet();
-      for (int call = 0; call < read && before.cardinality() <= found[read]; call++) {
-        before.set(call, found[call] == ADDS && calls.precedes(call, read));
+      for (int call = 0; call < read && before.cardinality() <= observedAdds[read]; call++) {
+        before.set(call, observedAdds[call] == ADDITION && calls.precedes(call, read));
       }
-      return before.cardinality() > found[read]
-          ? miscounted(read, found[read] + 1, false, before)
-          : byAnother(read).orElseGet(() -> noOrder(read));
+      return before.cardinality() > observedAdds[read]
+          ? miscounted(read, observedAdds[read] + 1, false, before)
+          : earlierHigherRead(read).orElseGet(() -> noOrder(read));
     }
 
     private Contradiction miscounted(int read, long count, boolean isTooMany, BitSet additions) {
@@ -239,9 +243,9 @@ public record FixedIncrementCounterAlgorithm(Calls calls, long[] found, long ini
     }
 
     /** Looks for an earlier read that found more. */
-    private Optional<Contradiction> byAnother(int read) {
+    private Optional<Contradiction> earlierHigherRead(int read) {
       for (int other = 0; other < read; other++) {
-        if (found[other] > found[read] && calls.precedes(other, read)) {
+        if (observedAdds[other] > observedAdds[read] && calls.precedes(other, read)) {
           return Optional.of(
               Contradiction.of(
                   new Certificate.Miscounted(
@@ -259,7 +263,7 @@ public record FixedIncrementCounterAlgorithm(Calls calls, long[] found, long ini
 
     private Contradiction noOrder(int read) {
       BitSet all = new BitSet();
-      for (int call = 0; call < found.length; call++) {
+      for (int call = 0; call < observedAdds.length; call++) {
         all.set(call, calls.invoked()[call] < calls.returned()[read]);
       }
       return Contradiction.noOrder(calls, all, read);

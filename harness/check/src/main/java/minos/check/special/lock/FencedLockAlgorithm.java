@@ -10,11 +10,11 @@ import minos.history.Columns;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Checks locks with fencing tokens, in time n log n. Tokens ascend, so the order in which the lock
- * was held is known, except by clients that never learned their token. {@link FencedLockSchedule}
- * decides which release ended which time.
+ * Checks locks with fencing tokens, in time n log n. Tokens ascend, so the order of the holders is
+ * known, except for clients that never learned their token. {@link FencedLockSchedule} decides
+ * which release ended which hold.
  */
-public record FencedLockAlgorithm(FencedLockCalls all) implements OrderFinder {
+public record FencedLockAlgorithm(FencedLockCalls lockCalls) implements OrderFinder {
   /**
    * Creates the algorithm; empty if some call does not belong to a lock, or if releases of unknown
    * outcome that name their token leave the result open.
@@ -22,33 +22,34 @@ public record FencedLockAlgorithm(FencedLockCalls all) implements OrderFinder {
   public static Optional<OrderFinder> of(Calls calls) {
     return FencedLockCalls.of(calls)
         .map(FencedLockAlgorithm::new)
-        .filter(FencedLockAlgorithm::decides)
+        .filter(FencedLockAlgorithm::isConclusive)
         .map(algorithm -> algorithm);
   }
 
-  private boolean decides() {
+  private boolean isConclusive() {
     int last = calls().events().length - 1;
-    return FencedLockSchedule.order(all, last, false).isPresent()
-        || FencedLockSchedule.order(all, last, true).isEmpty();
+    return FencedLockSchedule.order(lockCalls, last, false).isPresent()
+        || FencedLockSchedule.order(lockCalls, last, true).isEmpty();
   }
 
   @Override
   public Calls calls() {
-    return all.calls();
+    return lockCalls.calls();
   }
 
   @Override
   public Optional<int[]> order(int last) {
-    return FencedLockSchedule.order(all, last, false)
-        .or(() -> FencedLockSchedule.order(all, last, true));
+    return FencedLockSchedule.order(lockCalls, last, false)
+        .or(() -> FencedLockSchedule.order(lockCalls, last, true));
   }
 
   /**
    * The calls on a lock.
    *
-   * @param role of each call
-   * @param token of each call, as its rank among all tokens; {@link #NONE} if it names none
-   * @param tokens how many there are
+   * @param role the role of each call
+   * @param token the token of each call, as its rank among all tokens; {@link #NONE} if it names
+   *     none
+   * @param tokens the number of tokens
    */
   @SuppressWarnings("ArrayRecordComponent") // internal to the checkers, never compared
   record FencedLockCalls(Calls calls, Role[] role, int[] token, int tokens) {
@@ -63,7 +64,7 @@ public record FencedLockAlgorithm(FencedLockCalls all) implements OrderFinder {
     private static Optional<FencedLockCalls> of(Calls calls) {
       Columns columns = calls.columns();
       Role[] role = new Role[calls.size()];
-      @Nullable Object[] named = new Object[calls.size()];
+      @Nullable Object[] rawTokens = new Object[calls.size()];
       for (int call = 0; call < role.length; call++) {
         int op = calls.op()[call];
         switch (calls.f(call)) {
@@ -76,22 +77,26 @@ public record FencedLockAlgorithm(FencedLockCalls all) implements OrderFinder {
         }
         boolean isRelease = role[call] == Role.RELEASE;
         if (isRelease || !calls.isCrashed(call)) {
-          named[call] = columns.values().get(isRelease ? columns.argument(op) : columns.result(op));
-          boolean mayBeNil = role[call] != Role.ACQUIRE && named[call] == null;
-          if (!mayBeNil && (!(named[call] instanceof Long token) || token == Long.MIN_VALUE)) {
+          rawTokens[call] =
+              columns.values().get(isRelease ? columns.argument(op) : columns.result(op));
+          boolean mayBeNil = role[call] != Role.ACQUIRE && rawTokens[call] == null;
+          if (!mayBeNil && (!(rawTokens[call] instanceof Long token) || token == Long.MIN_VALUE)) {
             return Optional.empty();
           }
         }
       }
       long[] sorted =
-          Arrays.stream(named)
-              .flatMapToLong(is -> is instanceof Long one ? LongStream.of(one) : LongStream.of())
+          Arrays.stream(rawTokens)
+              .flatMapToLong(
+                  value -> value instanceof Long one ? LongStream.of(one) : LongStream.of())
               .sorted()
               .distinct()
               .toArray();
       int[] token = new int[role.length];
       Arrays.setAll(
-          token, call -> named[call] instanceof Long is ? Arrays.binarySearch(sorted, is) : NONE);
+          token,
+          call ->
+              rawTokens[call] instanceof Long value ? Arrays.binarySearch(sorted, value) : NONE);
       return Optional.of(new FencedLockCalls(calls, role, token, sorted.length));
     }
   }

@@ -19,29 +19,29 @@ import org.jspecify.annotations.Nullable;
  * Finds an order of the calls on a lock with fencing tokens, up to an event.
  *
  * <p>Goes through the events and changes the lock only when a call must return. Each token that
- * some client learned stands for one time at which the lock was held, and these follow each other
- * in the order of the tokens. A release that names no token can end any of them. The one that
- * returns first is used first, and those of unknown outcome last. If a release must return and the
- * lock cannot be held with the next token, an acquire of unknown outcome had held it. That is the
- * last resort, since such an acquire can also serve later.
+ * some client learned represents one hold of the lock, and the holds follow each other in the order
+ * of their tokens. A release that names no token can end any hold. Such releases are used in the
+ * order of their returns, and those of unknown outcome last. If a release must return and the lock
+ * cannot be held with the next token, an acquire of unknown outcome had held it. That is the last
+ * resort, since such an acquire can also serve later.
  *
- * <p>If reads show that a token is held for some time, nothing else can happen during that time. So
- * calls that return in it must be done before, and calls that begin in it can be done only after.
+ * <p>If reads show that a token is held throughout an interval, nothing else can happen in it. So
+ * calls that return in the interval must take effect before it, and calls that begin in it only
+ * after it.
  */
 final class FencedLockSchedule {
   private static final int NONE = SpecializedAlgorithm.NO_CALL;
 
-  private final FencedLockCalls all;
+  private final FencedLockCalls lockCalls;
   private final LockTokens tokens;
   private final Calls calls;
   private final int last;
 
   /**
-   * Whether a token's own release of unknown outcome leaves another release as if it had ended that
-   * token's time, too. Then an order may not be correct, but if there is none, nothing explains the
-   * calls.
+   * Whether the rules are relaxed: any release without a token may replace a token's own release of
+   * unknown outcome. An order may then be wrong, but if there is none, nothing explains the calls.
    */
-  private final boolean isGenerous;
+  private final boolean isRelaxed;
 
   private final BitSet done = new BitSet();
   private final List<Integer> order = new ArrayList<>();
@@ -59,8 +59,8 @@ final class FencedLockSchedule {
   private int unknownBegun;
 
   /**
-   * Tokens' own releases of unknown outcome that were used, by their place in the order, with the
-   * event before which they took effect.
+   * The used releases of unknown outcome that name their token: maps each one's position in the
+   * order to the event before which it took effect.
    */
   private final TreeMap<Integer, Integer> replaceable = new TreeMap<>();
 
@@ -69,12 +69,13 @@ final class FencedLockSchedule {
 
   private boolean isHeld;
 
-  private FencedLockSchedule(FencedLockCalls all, LockTokens tokens, int last, boolean isGenerous) {
-    this.all = all;
+  private FencedLockSchedule(
+      FencedLockCalls lockCalls, LockTokens tokens, int last, boolean isRelaxed) {
+    this.lockCalls = lockCalls;
     this.tokens = tokens;
     this.last = last;
-    this.isGenerous = isGenerous;
-    calls = all.calls();
+    this.isRelaxed = isRelaxed;
+    calls = lockCalls.calls();
     releases = new PriorityQueue<>(Comparator.comparingInt(this::returned));
   }
 
@@ -82,12 +83,11 @@ final class FencedLockSchedule {
    * Returns an order that explains the calls; empty if there is none.
    *
    * @param last the rank of the last visible event
-   * @param isGenerous whether to find an order rather than none, if it is not sure that there is
-   *     one
+   * @param isRelaxed whether to return an order in doubtful cases, although it may be wrong
    */
-  static Optional<int[]> order(FencedLockCalls all, int last, boolean isGenerous) {
-    return LockTokens.of(all, last)
-        .flatMap(tokens -> new FencedLockSchedule(all, tokens, last, isGenerous).order());
+  static Optional<int[]> order(FencedLockCalls lockCalls, int last, boolean isRelaxed) {
+    return LockTokens.of(lockCalls, last)
+        .flatMap(tokens -> new FencedLockSchedule(lockCalls, tokens, last, isRelaxed).order());
   }
 
   private Optional<int[]> order() {
@@ -118,7 +118,7 @@ final class FencedLockSchedule {
 
   private void begin(int call) {
     boolean isUnknown = isUnknown(call);
-    switch (all.role()[call]) {
+    switch (lockCalls.role()[call]) {
       case ACQUIRE -> {
         if (isUnknown) {
           unknownAcquires.add(call);
@@ -126,20 +126,20 @@ final class FencedLockSchedule {
         }
       }
       case RELEASE -> {
-        if (all.token()[call] == NONE) {
+        if (lockCalls.token()[call] == NONE) {
           (isUnknown ? unknownReleases : releases).add(call);
         }
       }
       case READ -> {
-        if (!isUnknown && all.token()[call] == NONE) {
+        if (!isUnknown && lockCalls.token()[call] == NONE) {
           freeReads.add(call);
-          readFree();
+          performFreeReads();
         }
       }
     }
   }
 
-  private void readFree() {
+  private void performFreeReads() {
     if (!isHeld) {
       freeReads.forEach(this::perform);
       freeReads.clear();
@@ -157,19 +157,22 @@ final class FencedLockSchedule {
    * @return the event up to which all is done; {@link #NONE} if the call cannot be done
    */
   private int finish(int call, int at) {
-    int token = all.token()[call];
+    int token = lockCalls.token()[call];
     if (done.get(call)) {
       return at;
     }
     if (token == NONE) {
-      boolean isDone = all.role()[call] == Role.READ ? end(at) : use(call, at);
+      boolean isDone =
+          lockCalls.role()[call] == Role.READ ? tryRelease(at) : useTokenlessRelease(call, at);
       return isDone ? at : NONE;
     }
-    boolean isRelease = all.role()[call] == Role.RELEASE;
+    boolean isRelease = lockCalls.role()[call] == Role.RELEASE;
     int to = at;
-    if (tokens.place[token] > current) {
-      to = Math.max(at, tokens.begun[token]);
-      if ((isRelease && to > at) || !finishBefore(at, to) || !advance(tokens.place[token], at)) {
+    if (tokens.heldIndex[token] > current) {
+      to = Math.max(at, tokens.lastInvocation[token]);
+      if ((isRelease && to > at)
+          || !finishBefore(at, to)
+          || !advance(tokens.heldIndex[token], at)) {
         return NONE;
       }
       for (int skipped = at + 1; skipped <= to; skipped++) {
@@ -181,13 +184,17 @@ final class FencedLockSchedule {
         }
       }
     }
-    return !isRelease || done.get(call) || (tokens.place[token] == current && end(to)) ? to : NONE;
+    return !isRelease || done.get(call) || (tokens.heldIndex[token] == current && tryRelease(to))
+        ? to
+        : NONE;
   }
 
-  /** Whether a call is one of a token that the lock has, or had before. */
+  /** Whether a call is an acquire or read of the current token or an earlier one. */
   private boolean isCovered(int call) {
-    int token = all.token()[call];
-    return token != NONE && tokens.place[token] <= current && all.role()[call] != Role.RELEASE;
+    int token = lockCalls.token()[call];
+    return token != NONE
+        && tokens.heldIndex[token] <= current
+        && lockCalls.role()[call] != Role.RELEASE;
   }
 
   /**
@@ -198,23 +205,26 @@ final class FencedLockSchedule {
       int call = calls.events()[skipped] >> 1;
       boolean mustBeUsed =
           (calls.events()[skipped] & 1) == 1
-              && all.role()[call] == Role.RELEASE
-              && all.token()[call] == NONE
+              && lockCalls.role()[call] == Role.RELEASE
+              && lockCalls.token()[call] == NONE
               && !done.get(call);
-      if (mustBeUsed && (calls.invoked()[call] > at || !use(call, at))) {
+      if (mustBeUsed && (calls.invoked()[call] > at || !useTokenlessRelease(call, at))) {
         return false;
       }
     }
     return true;
   }
 
-  /** Lets the lock be held with a token, after all smaller ones. */
+  /**
+   * Advances the lock through all smaller tokens until it is held with the given token; false if
+   * that is impossible.
+   */
   private boolean advance(int to, int now) {
     if (tokens.unacquired[to] > unknownBegun) {
       return false;
     }
     while (current < to) {
-      if ((isHeld && !end(now)) || (current + 1 < to && !isOver(current + 1, now))) {
+      if ((isHeld && !tryRelease(now)) || (current + 1 < to && !mayHoldEnd(current + 1, now))) {
         return false;
       }
       if (!acquireNext(now)) {
@@ -224,19 +234,19 @@ final class FencedLockSchedule {
     return true;
   }
 
-  /** Whether all calls that name a token have begun, so that its time may be over. */
-  private boolean isOver(int index, int now) {
-    return tokens.begun[tokens.held[index]] <= now;
+  /** Whether all calls that name a token have begun, so that its hold may end. */
+  private boolean mayHoldEnd(int index, int now) {
+    return tokens.lastInvocation[tokens.held[index]] <= now;
   }
 
   private boolean acquireNext(int now) {
     int call = tokens.acquire[tokens.held[current + 1]];
-    if (call != NONE ? calls.invoked()[call] > now : unknownAcquires.isEmpty() && !isGenerous) {
+    if (call != NONE ? calls.invoked()[call] > now : unknownAcquires.isEmpty() && !isRelaxed) {
       return false;
     }
     if (call != NONE) {
       perform(call);
-    } else if (!isGenerous) {
+    } else if (!isRelaxed) {
       perform(unknownAcquires.remove());
     }
     current++;
@@ -245,11 +255,11 @@ final class FencedLockSchedule {
   }
 
   /** Frees the lock if it is held; false if there is no release for that. */
-  private boolean end(int now) {
+  private boolean tryRelease(int now) {
     if (!isHeld) {
       return true;
     }
-    if (endByOwn(now)) {
+    if (tryReleaseByToken(now)) {
       return true;
     }
     while (!releases.isEmpty() && done.get(releases.peek())) {
@@ -257,42 +267,42 @@ final class FencedLockSchedule {
     }
     Integer other = releases.isEmpty() ? unknownReleases.poll() : releases.remove();
     if (other != null) {
-      endBy(other);
+      releaseWith(other);
     }
     return other != null;
   }
 
   /** Frees the lock by the release that names its token; false if there is none. */
-  private boolean endByOwn(int now) {
-    int own = tokens.release[tokens.held[current]];
-    boolean hasBegun = own != NONE && calls.invoked()[own] <= now;
+  private boolean tryReleaseByToken(int now) {
+    int tokenRelease = tokens.release[tokens.held[current]];
+    boolean hasBegun = tokenRelease != NONE && calls.invoked()[tokenRelease] <= now;
     if (hasBegun) {
-      if (isUnknown(own)) {
+      if (isUnknown(tokenRelease)) {
         replaceable.put(order.size() + tokens.reads.get(tokens.held[current]).size(), now);
       }
-      endBy(own);
+      releaseWith(tokenRelease);
     }
     return hasBegun;
   }
 
-  private void endBy(int call) {
+  private void releaseWith(int call) {
     order.addAll(tokens.reads.get(tokens.held[current]));
     perform(call);
     isHeld = false;
-    readFree();
+    performFreeReads();
   }
 
   /** Uses a release that is about to return and names no token. */
-  private boolean use(int call, int now) {
-    boolean mayPay = true;
-    while (isHeld || (canFollow(now, mayPay) && acquireNext(now))) {
-      mayPay &= tokens.acquire[tokens.held[current]] != NONE;
-      if (!endByOwn(now)) {
-        endBy(call);
+  private boolean useTokenlessRelease(int call, int now) {
+    boolean mayUseUnknownAcquire = true;
+    while (isHeld || (canPassNextToken(now, mayUseUnknownAcquire) && acquireNext(now))) {
+      mayUseUnknownAcquire &= tokens.acquire[tokens.held[current]] != NONE;
+      if (!tryReleaseByToken(now)) {
+        releaseWith(call);
         return true;
       }
     }
-    Map.@Nullable Entry<Integer, Integer> other = replaced(call);
+    Map.@Nullable Entry<Integer, Integer> other = firstReplaceable(call);
     if (other != null) {
       order.set(other.getKey(), call);
       replaceable.remove(other.getKey());
@@ -307,22 +317,22 @@ final class FencedLockSchedule {
   }
 
   /**
-   * Whether the lock can be held with the next token now, and free again, without using more
-   * acquires of unknown outcome than if the release ended the time of a token that nobody knows.
+   * Whether the lock can be acquired with the next token and released now. That must not need more
+   * acquires of unknown outcome than releasing a hold with an unknown token would.
    */
-  private boolean canFollow(int now, boolean mayPay) {
-    if (current + 1 == tokens.heldCount || !isOver(current + 1, now)) {
+  private boolean canPassNextToken(int now, boolean mayUseUnknownAcquire) {
+    if (current + 1 == tokens.heldCount || !mayHoldEnd(current + 1, now)) {
       return false;
     }
     int token = tokens.held[current + 1];
-    boolean endsItself = tokens.release[token] != NONE && !isUnknown(tokens.release[token]);
-    return isGenerous || tokens.acquire[token] != NONE || (mayPay && !endsItself);
+    boolean hasOwnRelease = tokens.release[token] != NONE && !isUnknown(tokens.release[token]);
+    return isRelaxed || tokens.acquire[token] != NONE || (mayUseUnknownAcquire && !hasOwnRelease);
   }
 
   /** The first release that this one can replace; null if there is none. */
-  private Map.@Nullable Entry<Integer, Integer> replaced(int call) {
+  private Map.@Nullable Entry<Integer, Integer> firstReplaceable(int call) {
     for (Map.Entry<Integer, Integer> entry : replaceable.entrySet()) {
-      if (isGenerous || entry.getValue() > calls.invoked()[call]) {
+      if (isRelaxed || entry.getValue() > calls.invoked()[call]) {
         return entry;
       }
     }

@@ -20,7 +20,7 @@ final class LockTokens {
   final int[] release;
 
   /** For each token, the last invocation of a call that names it and returned; -1 for none. */
-  final int[] begun;
+  final int[] lastInvocation;
 
   /** The completed reads of each token. */
   final List<List<Integer>> reads;
@@ -34,19 +34,19 @@ final class LockTokens {
   final int[] unacquired;
 
   /** For each token, its index in {@link #held}. */
-  final int[] place;
+  final int[] heldIndex;
 
   private LockTokens(int tokens) {
     acquire = new int[tokens];
     release = new int[tokens];
-    begun = new int[tokens];
+    lastInvocation = new int[tokens];
     reads = Stream.<List<Integer>>generate(ArrayList::new).limit(tokens).toList();
     held = new int[tokens];
     unacquired = new int[tokens];
-    place = new int[tokens];
+    heldIndex = new int[tokens];
     Arrays.fill(acquire, NONE);
     Arrays.fill(release, NONE);
-    Arrays.fill(begun, NONE);
+    Arrays.fill(lastInvocation, NONE);
   }
 
   /**
@@ -54,9 +54,9 @@ final class LockTokens {
    *
    * @param last the rank of the last visible event
    */
-  static Optional<LockTokens> of(FencedLockCalls all, int last) {
-    LockTokens tokens = new LockTokens(all.tokens());
-    if (!tokens.collect(all, last)) {
+  static Optional<LockTokens> of(FencedLockCalls lockCalls, int last) {
+    LockTokens tokens = new LockTokens(lockCalls.tokens());
+    if (!tokens.collect(lockCalls, last)) {
       return Optional.empty();
     }
     tokens.listHeld();
@@ -64,13 +64,13 @@ final class LockTokens {
   }
 
   /** Finds the calls that name each token; false if two calls acquired or released the same one. */
-  private boolean collect(FencedLockCalls all, int last) {
-    Calls calls = all.calls();
+  private boolean collect(FencedLockCalls lockCalls, int last) {
+    Calls calls = lockCalls.calls();
     for (int call = 0; call < calls.size() && calls.invoked()[call] <= last; call++) {
-      int token = all.token()[call];
+      int token = lockCalls.token()[call];
       if (token != NONE && calls.returned()[call] <= last) {
-        begun[token] = calls.invoked()[call];
-        switch (all.role()[call]) {
+        lastInvocation[token] = calls.invoked()[call];
+        switch (lockCalls.role()[call]) {
           case READ -> reads.get(token).add(call);
           case ACQUIRE -> {
             if (acquire[token] != NONE) {
@@ -85,7 +85,9 @@ final class LockTokens {
             release[token] = call;
           }
         }
-      } else if (token != NONE && all.role()[call] == Role.RELEASE && release[token] == NONE) {
+      } else if (token != NONE
+          && lockCalls.role()[call] == Role.RELEASE
+          && release[token] == NONE) {
         release[token] = call;
       }
     }
@@ -94,8 +96,8 @@ final class LockTokens {
 
   private void listHeld() {
     for (int token = 0; token < held.length; token++) {
-      place[token] = heldCount;
-      if (begun[token] != NONE) {
+      heldIndex[token] = heldCount;
+      if (lastInvocation[token] != NONE) {
         int before = heldCount == 0 ? 0 : unacquired[heldCount - 1];
         unacquired[heldCount] = before + (acquire[token] == NONE ? 1 : 0);
         held[heldCount++] = token;

@@ -9,72 +9,77 @@ import minos.check.special.ValueLifetimes;
  * The calls on a FIFO queue that an online check can forget, since no later call depends on them.
  * {@link FifoQueueAlgorithm} must have found no contradiction.
  *
- * <p>A value that was enqueued and dequeued before some moment does not affect calls that begin
- * later. Values that no dequeue returned, but that later values overtook, will never be returned;
- * they are left out together with the dequeues of unknown outcome that took them, which are those
- * that began first. While more such dequeues are left, the first value that they may have taken
- * moves the moment back to its enqueue. So does a dequeue that overlaps the moment and found the
- * queue empty.
+ * <p>A value that was enqueued and dequeued before a cutoff does not affect calls that begin later.
+ * Values that no dequeue returned, but that later values overtook, will never be returned. They are
+ * discarded together with the earliest dequeues of unknown outcome, which took them. If more such
+ * dequeues remain, the cutoff moves back to the enqueue of the first value that they may have
+ * taken. It also moves back before any overlapping dequeue that found the queue empty.
  */
 @SuppressWarnings("ArrayRecordComponent") // internal to the checkers, never compared
-record DiscardableFifoCalls(Calls calls, ValueLifetimes lives, int[] unseen, int[] pending) {
+record DiscardableFifoCalls(
+    Calls calls, ValueLifetimes lifetimes, int[] unreturnedValues, int[] unknownDequeues) {
   DiscardableFifoCalls(FifoMatch match) {
-    this(match.calls(), match.lives(), match.unseen(), match.pending());
+    this(match.calls(), match.lifetimes(), match.unreturnedValues(), match.unknownDequeues());
   }
 
   /**
-   * @param rank of an event: from it on, calls may begin and return of which nothing is known yet
+   * Returns the calls that can be forgotten.
+   *
+   * @param rank the rank from which on yet unknown calls may begin and return
    */
   BitSet before(int rank) {
-    int stuck = stuck(rank);
-    int moment = rank;
-    for (int earlier = earlier(moment, stuck); earlier < moment; ) {
-      moment = earlier;
-      earlier = earlier(moment, stuck);
+    int overtakenCount = overtakenCount(rank);
+    int cutoff = rank;
+    for (int earlierCutoff = earlierCutoff(cutoff, overtakenCount); earlierCutoff < cutoff; ) {
+      cutoff = earlierCutoff;
+      earlierCutoff = earlierCutoff(cutoff, overtakenCount);
     }
-    BitSet past = new BitSet();
-    for (int i = 0; i < stuck && calls.invoked()[pending[i]] < moment; i++) {
-      past.set(lives.put(unseen[i]));
-      past.set(pending[i]);
+    BitSet discardable = new BitSet();
+    for (int i = 0; i < overtakenCount && calls.invoked()[unknownDequeues[i]] < cutoff; i++) {
+      discardable.set(lifetimes.put(unreturnedValues[i]));
+      discardable.set(unknownDequeues[i]);
     }
-    for (int value : takenBefore(moment)) {
-      past.set(lives.put(value));
-      past.set(lives.take(value));
+    for (int value : takenBefore(cutoff)) {
+      discardable.set(lifetimes.put(value));
+      discardable.set(lifetimes.take(value));
     }
-    for (int call : lives.emptyTakes()) {
-      past.set(call, calls.returned()[call] < moment);
+    for (int call : lifetimes.emptyTakes()) {
+      discardable.set(call, calls.returned()[call] < cutoff);
     }
-    return past;
+    return discardable;
   }
 
   /** The values whose enqueue and dequeue are both over before a moment. */
-  private int[] takenBefore(int moment) {
-    return lives.values(value ->
-        lives.takeEnded(value) < moment
-            && (lives.putEnded(value) < moment || lives.putEnded(value) == Calls.NEVER));
+  private int[] takenBefore(int cutoff) {
+    return lifetimes.values(value ->
+        lifetimes.takeEnded(value) < cutoff
+            && (lifetimes.putEnded(value) < cutoff || lifetimes.putEnded(value) == Calls.NEVER));
   }
 
   /** Returns how many values can no longer be dequeued, since later values have overtaken them. */
-  private int stuck(int moment) {
-    int latest = IntStream.of(takenBefore(moment)).map(lives::putBegan).max().orElse(-1);
-    int stuck = 0;
-    while (stuck < unseen.length && lives.putEnded(unseen[stuck]) < latest) {
-      stuck++;
+  private int overtakenCount(int cutoff) {
+    int latest = IntStream.of(takenBefore(cutoff)).map(lifetimes::putBegan).max().orElse(-1);
+    int overtakenCount = 0;
+    while (overtakenCount < unreturnedValues.length
+        && lifetimes.putEnded(unreturnedValues[overtakenCount]) < latest) {
+      overtakenCount++;
     }
-    return stuck;
+    return overtakenCount;
   }
 
-  private int earlier(int moment, int stuck) {
-    int earlier = moment;
-    boolean isLeft = stuck < pending.length && calls.invoked()[pending[stuck]] < moment;
-    if (isLeft && stuck < unseen.length) {
-      earlier = Math.min(earlier, lives.putEnded(unseen[stuck]));
+  private int earlierCutoff(int cutoff, int overtakenCount) {
+    int earlierCutoff = cutoff;
+    boolean hasSpareDequeue =
+        overtakenCount < unknownDequeues.length
+            && calls.invoked()[unknownDequeues[overtakenCount]] < cutoff;
+    if (hasSpareDequeue && overtakenCount < unreturnedValues.length) {
+      earlierCutoff = Math.min(earlierCutoff, lifetimes.putEnded(unreturnedValues[overtakenCount]));
     }
-    for (int call : lives.emptyTakes()) {
-      if (calls.returned()[call] >= earlier) {
-        earlier = Math.min(earlier, calls.invoked()[call]);
+    for (int call : lifetimes.emptyTakes()) {
+      if (calls.returned()[call] >= earlierCutoff) {
+        earlierCutoff = Math.min(earlierCutoff, calls.invoked()[call]);
       }
     }
-    return earlier;
+    return earlierCutoff;
   }
 }

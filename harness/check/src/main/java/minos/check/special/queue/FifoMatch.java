@@ -17,68 +17,75 @@ import minos.history.Operation;
  * The values of a FIFO queue up to an event, with the dequeues of unknown outcome matched as {@link
  * FifoQueueAlgorithm} explains. Finds and explains the contradictions among them.
  *
- * @param unseen values that no dequeue returned, by the returns of their enqueues
- * @param pending dequeues of unknown outcome, in order of invocation
+ * @param unreturnedValues values that no dequeue returned, by the returns of their enqueues
+ * @param unknownDequeues dequeues of unknown outcome, in order of invocation
  */
 @SuppressWarnings("ArrayRecordComponent") // internal to the checkers, never compared
 record FifoMatch(
-    Calls calls, DistinctValueCalls all, ValueLifetimes lives, int[] unseen, int[] pending) {
+    Calls calls,
+    DistinctValueCalls valueCalls,
+    ValueLifetimes lifetimes,
+    int[] unreturnedValues,
+    int[] unknownDequeues) {
   private static final int NONE = SpecializedAlgorithm.NO_CALL;
 
   /**
+   * Matches the dequeues of unknown outcome with values.
+   *
    * @param last the rank of the last visible event
    */
-  static FifoMatch of(DistinctValueCalls all, int last) {
-    Calls calls = all.calls();
-    ValueLifetimes lives = new ValueLifetimes(all, last);
-    int[] unseen = Indices.sorted(lives.neverTaken(), lives::putEnded);
-    int[] pending =
+  static FifoMatch of(DistinctValueCalls valueCalls, int last) {
+    Calls calls = valueCalls.calls();
+    ValueLifetimes lifetimes = new ValueLifetimes(valueCalls, last);
+    int[] unreturnedValues = Indices.sorted(lifetimes.neverTaken(), lifetimes::putEnded);
+    int[] unknownDequeues =
         Indices.where(
             calls.size(),
             call ->
-                lives.ended(call) == Calls.NEVER
+                lifetimes.ended(call) == Calls.NEVER
                     && calls.invoked()[call] <= last
-                    && !all.puts().get(call));
-    for (int i = 0; i < Math.min(unseen.length, pending.length); i++) {
-      lives.assume(unseen[i], pending[i]);
+                    && !valueCalls.puts().get(call));
+    for (int i = 0; i < Math.min(unreturnedValues.length, unknownDequeues.length); i++) {
+      lifetimes.assumeTaken(unreturnedValues[i], unknownDequeues[i]);
     }
-    return new FifoMatch(calls, all, lives, unseen, pending);
+    return new FifoMatch(calls, valueCalls, lifetimes, unreturnedValues, unknownDequeues);
   }
 
   FifoMatch upTo(int last) {
-    return last + 1 == lives.end() ? this : of(all, last);
+    return last + 1 == lifetimes.end() ? this : of(valueCalls, last);
   }
 
   Optional<Contradiction> contradiction() {
-    return lives.contradiction().or(this::overtaken).or(this::neverEmpty);
+    return lifetimes.contradiction().or(this::overtaken).or(this::neverEmpty);
   }
 
   /**
    * For each moment between two events, the latest moment up to then at which the queue can have
    * been empty.
    */
-  int[] lastFree() {
-    int[] inside = lives.inside(lives.values(lives::isCertainlyInside));
-    int[] lastFree = new int[inside.length];
+  int[] lastEmpty() {
+    int[] inside = lifetimes.countsByMoment(lifetimes.values(lifetimes::isCertainlyInside));
+    int[] lastEmpty = new int[inside.length];
     int free = NONE;
     for (int moment = 0; moment < inside.length; moment++) {
       free = inside[moment] == 0 ? moment : free;
-      lastFree[moment] = free;
+      lastEmpty[moment] = free;
     }
-    return lastFree;
+    return lastEmpty;
   }
 
   /** Compares each value, at its enqueue, with the value in the queue that is dequeued last. */
   private Optional<Contradiction> overtaken() {
-    int slowest = NONE;
-    for (int rank = 0; rank < lives.end(); rank++) {
+    int lastDequeued = NONE;
+    for (int rank = 0; rank < lifetimes.end(); rank++) {
       int call = calls.events()[rank] >> 1;
-      if (all.puts().get(call)) {
-        int value = all.value()[call];
+      if (valueCalls.puts().get(call)) {
+        int value = valueCalls.value()[call];
         if ((calls.events()[rank] & 1) == 1) {
-          slowest = slower(slowest, value);
-        } else if (slowest != NONE && lives.takeEnded(value) < lives.takeBegan(slowest)) {
-          return Optional.of(overtaken(slowest, value));
+          lastDequeued = dequeuedLater(lastDequeued, value);
+        } else if (lastDequeued != NONE
+            && lifetimes.takeEnded(value) < lifetimes.takeBegan(lastDequeued)) {
+          return Optional.of(overtaken(lastDequeued, value));
         }
       }
     }
@@ -86,8 +93,8 @@ record FifoMatch(
   }
 
   /** The value whose dequeue began later; the first one may be {@link #NONE}. */
-  private int slower(int known, int value) {
-    return known == NONE || lives.takeBegan(value) > lives.takeBegan(known) ? value : known;
+  private int dequeuedLater(int known, int value) {
+    return known == NONE || lifetimes.takeBegan(value) > lifetimes.takeBegan(known) ? value : known;
   }
 
   /**
@@ -95,74 +102,78 @@ record FifoMatch(
    */
   private Contradiction overtaken(int first, int second) {
     BitSet core = new BitSet();
-    addInside(core, first, lives.takeEnded(second));
-    boolean cameOut = lives.takeEnded(first) != Calls.NEVER;
+    addPresenceEvidence(core, first, lifetimes.takeEnded(second));
+    boolean wasDequeued = lifetimes.takeEnded(first) != Calls.NEVER;
     Certificate overtaken =
         new Certificate.Overtaken(
-            calls.operation(lives.put(second)),
-            calls.operation(lives.take(second)),
-            sources(core, true),
-            cameOut ? List.of() : sources(core, false),
-            cameOut ? Optional.of(calls.operation(lives.take(first))) : Optional.empty());
-    core.set(lives.put(second));
-    core.set(lives.take(second));
+            calls.operation(lifetimes.put(second)),
+            calls.operation(lifetimes.take(second)),
+            selectOperations(core, true),
+            wasDequeued ? List.of() : selectOperations(core, false),
+            wasDequeued ? Optional.of(calls.operation(lifetimes.take(first))) : Optional.empty());
+    core.set(lifetimes.put(second));
+    core.set(lifetimes.take(second));
     return new Contradiction(core, overtaken);
   }
 
-  private List<Operation> sources(BitSet some, boolean put) {
+  private List<Operation> selectOperations(BitSet some, boolean selectsEnqueues) {
     return some.stream()
-        .filter(call -> all.puts().get(call) == put)
+        .filter(call -> valueCalls.puts().get(call) == selectsEnqueues)
         .mapToObj(calls::operation)
         .toList();
   }
 
   /** Adds the calls that show how long a value was in the queue, up to an event. */
-  private void addInside(BitSet core, int value, int until) {
-    core.set(lives.put(value));
-    if (lives.takeEnded(value) != Calls.NEVER) {
-      core.set(lives.take(value));
+  private void addPresenceEvidence(BitSet core, int value, int until) {
+    core.set(lifetimes.put(value));
+    if (lifetimes.takeEnded(value) != Calls.NEVER) {
+      core.set(lifetimes.take(value));
       return;
     }
-    for (int i = 0; i < pending.length && calls.invoked()[pending[i]] < until; i++) {
-      core.set(pending[i]);
+    for (int i = 0;
+        i < unknownDequeues.length && calls.invoked()[unknownDequeues[i]] < until;
+        i++) {
+      core.set(unknownDequeues[i]);
     }
-    for (int i = 0; pending.length > 0 && unseen[i] != value; i++) {
-      core.set(lives.put(unseen[i]));
+    for (int i = 0; unknownDequeues.length > 0 && unreturnedValues[i] != value; i++) {
+      core.set(lifetimes.put(unreturnedValues[i]));
     }
   }
 
   /** Looks for a dequeue that found the queue empty although it never was during that dequeue. */
   private Optional<Contradiction> neverEmpty() {
-    int[] lastFree = lastFree();
-    return IntStream.of(lives.emptyTakes())
-        .filter(call -> lastFree[lives.ended(call) - 1] < calls.invoked()[call])
+    int[] lastEmpty = lastEmpty();
+    return IntStream.of(lifetimes.emptyTakes())
+        .filter(call -> lastEmpty[lifetimes.ended(call) - 1] < calls.invoked()[call])
         .boxed()
         .findFirst()
-        .map(this::filled);
+        .map(this::neverEmptyContradiction);
   }
 
   /** Creates the contradiction that some value was in the queue at every moment of a dequeue. */
-  private Contradiction filled(int call) {
+  private Contradiction neverEmptyContradiction(int call) {
     BitSet core = new BitSet();
-    for (int moment = calls.invoked()[call]; moment < lives.ended(call); ) {
+    for (int moment = calls.invoked()[call]; moment < lifetimes.ended(call); ) {
       int longest = longestInside(moment);
-      addInside(core, longest, lives.ended(call));
-      moment = lives.takeBegan(longest);
+      addPresenceEvidence(core, longest, lifetimes.ended(call));
+      moment = lifetimes.takeBegan(longest);
     }
     List<Operation> inside = calls.operations(core);
     core.set(call);
-    if (pending.length == 0 || calls.invoked()[pending[0]] > lives.ended(call)) {
+    if (unknownDequeues.length == 0
+        || calls.invoked()[unknownDequeues[0]] > lifetimes.ended(call)) {
       return new Contradiction(core, new Certificate.NeverEmpty(calls.operation(call), inside));
     }
     int lastReturn =
-        core.stream().map(lives::ended).filter(rank -> rank != Calls.NEVER).max().orElseThrow();
+        core.stream().map(lifetimes::ended).filter(rank -> rank != Calls.NEVER).max().orElseThrow();
     return Contradiction.noOrder(calls, core, calls.events()[lastReturn] >> 1);
   }
 
   /** The value that is in the queue at a moment and stays longest. */
   private int longestInside(int moment) {
     int[] inside =
-        lives.values(value -> lives.putEnded(value) <= moment && lives.isCertainlyInside(value));
-    return IntStream.of(inside).reduce(NONE, this::slower);
+        lifetimes.values(
+            value -> lifetimes.putEnded(value) <= moment && lifetimes.isCertainlyInside(value));
+    return IntStream.of(inside).reduce(NONE, this::dequeuedLater);
   }
 }

@@ -31,9 +31,9 @@ import minos.check.special.SpecializedAlgorithm;
  * the first return of a dequeue that overtook it, and of two values the one enqueued first has the
  * earlier deadline.
  *
- * @param whole the match for all events
+ * @param fullMatch the match for all events
  */
-public record FifoQueueAlgorithm(FifoMatch whole) implements SpecializedAlgorithm {
+public record FifoQueueAlgorithm(FifoMatch fullMatch) implements SpecializedAlgorithm {
   /**
    * Creates the algorithm; empty if some value is enqueued twice, or if some call does not belong
    * to a queue.
@@ -45,27 +45,27 @@ public record FifoQueueAlgorithm(FifoMatch whole) implements SpecializedAlgorith
 
   @Override
   public Calls calls() {
-    return whole.calls();
+    return fullMatch.calls();
   }
 
   @Override
   public boolean observes() {
-    return whole.all().observes();
+    return fullMatch.valueCalls().observes();
   }
 
   @Override
   public Optional<Contradiction> contradiction(int last) {
-    return whole.upTo(last).contradiction();
+    return fullMatch.upTo(last).contradiction();
   }
 
   @Override
   public Forgettable forgettable(int rank) {
-    return new Forgettable(new DiscardableFifoCalls(whole).before(rank), Optional.empty());
+    return new Forgettable(new DiscardableFifoCalls(fullMatch).before(rank), Optional.empty());
   }
 
   @Override
   public int[] order(int last) {
-    FifoMatch match = whole.upTo(last);
+    FifoMatch match = fullMatch.upTo(last);
     if (match.contradiction().isPresent()) {
       throw new IllegalStateException("contradictory calls have no order");
     }

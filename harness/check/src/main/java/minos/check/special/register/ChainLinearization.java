@@ -19,12 +19,12 @@ final class ChainLinearization {
   private final Calls calls;
 
   /** For each value, the calls that only read it. */
-  private final Indices.Groups finders;
+  private final Indices.Groups readers;
 
-  /** Calls that neither find nor leave a value. */
-  private final int[] silent;
+  /** Calls that neither observe nor write a value. */
+  private final int[] noOpCalls;
 
-  private final List<Run> runs = new ArrayList<>();
+  private final List<ChainCalls> chains = new ArrayList<>();
 
   /**
    * The calls of one chain, in order.
@@ -32,7 +32,7 @@ final class ChainLinearization {
    * @param first rank of the first return
    * @param last rank of the last invocation
    */
-  private record Run(int first, int last, List<Integer> calls) {
+  private record ChainCalls(int first, int last, List<Integer> calls) {
     /**
      * The beginning of a forward zone, or for a backward zone the moment at which all its calls are
      * open. If a forward zone covers that moment, the backward zone comes right after it, before
@@ -45,47 +45,50 @@ final class ChainLinearization {
   }
 
   /**
-   * @param values how many there are
+   * Groups the reads by value.
+   *
+   * @param values the number of values
    * @param limit the rank of the last visible event
    */
-  ChainLinearization(Calls calls, int[] found, int[] left, int values, int limit) {
+  ChainLinearization(Calls calls, int[] expected, int[] written, int values, int limit) {
     this.calls = calls;
     IntPredicate reads =
-        call -> left[call] == RegisterTransitions.ANY && calls.returned()[call] <= limit;
-    finders = Indices.grouped(found.length, values, call -> reads.test(call) ? found[call] : -1);
-    silent =
+        call -> written[call] == RegisterTransitions.ANY && calls.returned()[call] <= limit;
+    readers =
+        Indices.grouped(expected.length, values, call -> reads.test(call) ? expected[call] : -1);
+    noOpCalls =
         Indices.where(
-            found.length, call -> reads.test(call) && found[call] == RegisterTransitions.ANY);
+            expected.length, call -> reads.test(call) && expected[call] == RegisterTransitions.ANY);
   }
 
-  void begin(int first, int last) {
-    runs.add(new Run(first, last, new ArrayList<>()));
+  void startChain(int first, int last) {
+    chains.add(new ChainCalls(first, last, new ArrayList<>()));
   }
 
   /** Appends a single call. */
   void add(int call) {
-    runs.getLast().calls().add(call);
+    chains.getLast().calls().add(call);
   }
 
-  /** Appends the call that left a value, if any, and all reads of that value. */
-  void leave(int call, int value) {
-    List<Integer> run = runs.getLast().calls();
+  /** Appends the call that wrote a value, if any, and all reads of that value. */
+  void addWriteAndReads(int call, int value) {
+    List<Integer> chain = chains.getLast().calls();
     if (call != SpecializedAlgorithm.NO_CALL) {
-      run.add(call);
+      chain.add(call);
     }
-    for (int finder : finders.of(value)) {
-      run.add(finder);
+    for (int reader : readers.of(value)) {
+      chain.add(reader);
     }
   }
 
   int[] order() {
-    int[] byPlace = Indices.sorted(runs.size(), run -> runs.get(run).place());
+    int[] byPlace = Indices.sorted(chains.size(), chain -> chains.get(chain).place());
     int[] order =
         Arrays.stream(byPlace)
-            .mapToObj(runs::get)
-            .flatMap(run -> run.calls().stream())
+            .mapToObj(chains::get)
+            .flatMap(chain -> chain.calls().stream())
             .mapToInt(Integer::intValue)
             .toArray();
-    return CallSorting.insert(calls, order, silent);
+    return CallSorting.insert(calls, order, noOpCalls);
   }
 }

@@ -12,30 +12,34 @@ import minos.check.special.SpecializedAlgorithm;
  * They belong to chains that no later call can continue and whose calls have all returned; {@link
  * ZoneCheck} must have found no contradiction.
  */
-record DiscardableRegisterCalls(ReadsFromRelation values, ValueChainBuilder chains) {
+record DiscardableRegisterCalls(ReadsFromRelation readsFrom, ValueChainBuilder chains) {
   private static final int NONE = SpecializedAlgorithm.NO_CALL;
   private static final int ANY = RegisterTransitions.ANY;
 
   /**
-   * @param rank of an event: from it on, calls may begin and return of which nothing is known yet
+   * Returns the calls that can be forgotten.
+   *
+   * @param rank the rank from which on yet unknown calls may begin and return
    */
   BitSet before(int rank) {
-    Calls calls = values.calls;
+    Calls calls = readsFrom.calls;
     int[] chainOf = chainOfEachCall();
-    boolean[] over = over(rank);
+    boolean[] endedChains = endedChains(rank);
     for (int call = 0; call < calls.size(); call++) {
       if (chainOf[call] != NONE && !calls.isCrashed(call) && calls.returned()[call] >= rank) {
-        over[chainOf[call]] = false;
+        endedChains[chainOf[call]] = false;
       }
     }
-    BitSet past = new BitSet();
+    BitSet discardable = new BitSet();
     for (int call = 0; call < calls.size(); call++) {
-      boolean isSilent = values.found[call] == ANY && values.left[call] == ANY;
-      past.set(
+      boolean isNoOp = readsFrom.expected[call] == ANY && readsFrom.written[call] == ANY;
+      discardable.set(
           call,
-          chainOf[call] == NONE ? isSilent && calls.returned()[call] < rank : over[chainOf[call]]);
+          chainOf[call] == NONE
+              ? isNoOp && calls.returned()[call] < rank
+              : endedChains[chainOf[call]]);
     }
-    return past;
+    return discardable;
   }
 
   /**
@@ -44,33 +48,33 @@ record DiscardableRegisterCalls(ReadsFromRelation values, ValueChainBuilder chai
    * contradict the chain that begins last, which is kept. The kept chain does not contradict any
    * that is left out, since it already begins after their first returns.
    */
-  private boolean[] over(int rank) {
+  private boolean[] endedChains(int rank) {
     List<ValueChain> all = chains.all();
     int latest =
         all.stream()
             .filter(chain -> chain.firstReturn() < rank)
-            .mapToInt(ValueChain::lastBegin)
+            .mapToInt(ValueChain::lastInvocation)
             .reduce(ValueChain.BEFORE_ALL, Math::max);
-    boolean[] over = new boolean[all.size()];
-    for (int i = 0; i < over.length; i++) {
-      over[i] = all.get(i).lastBegin() != latest && latest > all.get(i).firstReturn();
+    boolean[] endedChains = new boolean[all.size()];
+    for (int i = 0; i < endedChains.length; i++) {
+      endedChains[i] = all.get(i).lastInvocation() != latest && latest > all.get(i).firstReturn();
     }
-    return over;
+    return endedChains;
   }
 
   /** The chain that each call belongs to or would have continued. */
   private int[] chainOfEachCall() {
-    int[] ofValue = new int[values.writer.length];
+    int[] ofValue = new int[readsFrom.writer.length];
     Arrays.fill(ofValue, NONE);
     for (int i = 0; i < chains.all().size(); i++) {
       int number = i;
       ofValue[chains.all().get(i).head()] = number;
-      chains.swaps(chains.all().get(i)).forEach(swap -> ofValue[values.left[swap]] = number);
+      chains.swaps(chains.all().get(i)).forEach(swap -> ofValue[readsFrom.written[swap]] = number);
     }
-    int[] ofCall = new int[values.calls.size()];
+    int[] ofCall = new int[readsFrom.calls.size()];
     for (int call = 0; call < ofCall.length; call++) {
-      int left = values.left[call];
-      int value = left != ANY && ofValue[left] != NONE ? left : values.found[call];
+      int written = readsFrom.written[call];
+      int value = written != ANY && ofValue[written] != NONE ? written : readsFrom.expected[call];
       ofCall[call] = value == ANY ? NONE : ofValue[value];
     }
     return ofCall;

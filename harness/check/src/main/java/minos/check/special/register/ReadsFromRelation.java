@@ -22,10 +22,10 @@ final class ReadsFromRelation {
   final Calls calls;
 
   /** The value that each call found, or {@link RegisterTransitions#ANY}. */
-  final int[] found;
+  final int[] expected;
 
-  /** The value that each call left, or {@link RegisterTransitions#ANY}. */
-  final int[] left;
+  /** The value that each call wrote, or {@link RegisterTransitions#ANY}. */
+  final int[] written;
 
   /** The initial value. */
   final int initial;
@@ -34,13 +34,13 @@ final class ReadsFromRelation {
   final int[] writer;
 
   /** A call that found each value, which proves that it was written. */
-  final int[] proof;
+  final int[] provingRead;
 
   /** For each value, the call that returned first among those that only read the value. */
-  final int[] firstFinder;
+  final int[] firstReader;
 
   /** For each value, the call that was invoked last among those that only read the value. */
-  final int[] lastFinder;
+  final int[] lastReader;
 
   /** The rank of the last visible event. */
   int limit;
@@ -48,12 +48,12 @@ final class ReadsFromRelation {
   private ReadsFromRelation(RegisterCalls values, int[] writer) {
     this.calls = values.calls();
     this.writer = writer;
-    found = values.found();
-    left = values.left();
+    expected = values.expected();
+    written = values.written();
     initial = values.initial();
-    proof = new int[writer.length];
-    firstFinder = new int[writer.length];
-    lastFinder = new int[writer.length];
+    provingRead = new int[writer.length];
+    firstReader = new int[writer.length];
+    lastReader = new int[writer.length];
   }
 
   /**
@@ -61,11 +61,11 @@ final class ReadsFromRelation {
    * written.
    */
   static Optional<ReadsFromRelation> of(RegisterCalls values) {
-    int[] left = values.left();
-    int[] writer = new int[values.values()];
+    int[] written = values.written();
+    int[] writer = new int[values.valueCount()];
     Arrays.fill(writer, NONE);
-    for (int call = 0; call < left.length; call++) {
-      int value = left[call];
+    for (int call = 0; call < written.length; call++) {
+      int value = written[call];
       if (value != RegisterTransitions.ANY) {
         if (value == values.initial() || writer[value] != NONE) {
           return Optional.empty();
@@ -80,13 +80,13 @@ final class ReadsFromRelation {
     return calls.returned()[call] <= limit ? calls.returned()[call] : Calls.NEVER;
   }
 
-  boolean happened(int call) {
+  boolean tookEffect(int call) {
     return returned(call) != Calls.NEVER
-        || (left[call] != RegisterTransitions.ANY && proof[left[call]] != NONE);
+        || (written[call] != RegisterTransitions.ANY && provingRead[written[call]] != NONE);
   }
 
   /** The number of calls that have begun; calls are in order of invocation. */
-  int seen() {
+  int invokedCount() {
     int[] invoked = calls.invoked();
     if (invoked.length == 0 || invoked[invoked.length - 1] <= limit) {
       return invoked.length;
@@ -102,17 +102,17 @@ final class ReadsFromRelation {
    * @param last the rank of the last visible event
    * @return calls that contradict each other, since one found a value that was not written yet
    */
-  Optional<BitSet> unfounded(int last) {
+  Optional<BitSet> resolveReads(int last) {
     limit = last;
-    Arrays.fill(proof, NONE);
-    Arrays.fill(firstFinder, NONE);
-    Arrays.fill(lastFinder, NONE);
-    int seen = seen();
-    for (int call = 0; call < seen; call++) {
-      if (found[call] != RegisterTransitions.ANY && returned(call) != Calls.NEVER) {
-        OptionalInt odd = found(call, seen);
-        if (odd.isPresent()) {
-          return Optional.of(core(odd.getAsInt()));
+    Arrays.fill(provingRead, NONE);
+    Arrays.fill(firstReader, NONE);
+    Arrays.fill(lastReader, NONE);
+    int invokedCount = invokedCount();
+    for (int call = 0; call < invokedCount; call++) {
+      if (expected[call] != RegisterTransitions.ANY && returned(call) != Calls.NEVER) {
+        OptionalInt invalidRead = recordRead(call, invokedCount);
+        if (invalidRead.isPresent()) {
+          return Optional.of(withDependencies(invalidRead.getAsInt()));
         }
       }
     }
@@ -120,30 +120,30 @@ final class ReadsFromRelation {
   }
 
   /**
-   * Returns the call if it found a value that was not written yet, or if it proves that a call of
-   * unknown outcome found one.
+   * Records a read. Returns the call if it read a value that was not written yet, or if it proves
+   * that a call of unknown outcome did so.
    */
-  private OptionalInt found(int finder, int seen) {
-    int call = finder;
+  private OptionalInt recordRead(int reader, int invokedCount) {
+    int call = reader;
     while (true) {
-      int value = found[call];
-      if (left[call] == RegisterTransitions.ANY) {
-        int first = firstFinder[value];
-        firstFinder[value] = first == NONE || returned(call) < returned(first) ? call : first;
-        lastFinder[value] = call;
+      int value = expected[call];
+      if (written[call] == RegisterTransitions.ANY) {
+        int first = firstReader[value];
+        firstReader[value] = first == NONE || returned(call) < returned(first) ? call : first;
+        lastReader[value] = call;
       }
-      boolean known = proof[value] != NONE;
-      proof[value] = known ? proof[value] : call;
+      boolean known = provingRead[value] != NONE;
+      provingRead[value] = known ? provingRead[value] : call;
       int source = writer[value];
-      if (value != initial && (source == NONE || source >= seen)) {
-        return OptionalInt.of(finder);
+      if (value != initial && (source == NONE || source >= invokedCount)) {
+        return OptionalInt.of(reader);
       }
-      boolean goesOn =
+      boolean provesUnknownCas =
           !known
               && value != initial
               && returned(source) == Calls.NEVER
-              && found[source] != RegisterTransitions.ANY;
-      if (!goesOn) {
+              && expected[source] != RegisterTransitions.ANY;
+      if (!provesUnknownCas) {
         return OptionalInt.empty();
       }
       call = source;
@@ -154,7 +154,7 @@ final class ReadsFromRelation {
    * The given calls, with all calls that they depend on; {@link SpecializedAlgorithm#NO_CALL} is
    * ignored.
    */
-  BitSet core(int... some) {
+  BitSet withDependencies(int... some) {
     BitSet all = new BitSet();
     for (int call : some) {
       addWithDependencies(all, call);
@@ -169,13 +169,13 @@ final class ReadsFromRelation {
   private void addWithDependencies(BitSet all, int some) {
     for (int call = some; call != NONE && !all.get(call); ) {
       all.set(call);
-      int value = found[call];
+      int value = expected[call];
       int source = value == RegisterTransitions.ANY ? NONE : writer[value];
       call = source == NONE || calls.invoked()[source] > limit ? NONE : source;
     }
     int call = some;
     while (call != NONE && calls.returned()[call] > limit) {
-      call = proof[left[call]];
+      call = provingRead[written[call]];
       all.set(call);
     }
   }

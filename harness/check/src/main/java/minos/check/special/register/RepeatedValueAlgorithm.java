@@ -21,37 +21,38 @@ public final class RepeatedValueAlgorithm implements OrderFinder {
   private static final int ANY = RegisterTransitions.ANY;
   private static final int NONE = SpecializedAlgorithm.NO_CALL;
 
-  private final RegisterCalls all;
+  private final RegisterCalls registerCalls;
   private final Calls calls;
   private final int repeated;
 
   /**
-   * The calls as seen by the chains: none finds or leaves the repeated value. A compare-and-set
-   * that leaves it leaves a value of its own instead.
+   * The calls as seen by the chains: none reads or writes the repeated value. A compare-and-set to
+   * the repeated value writes a fresh value instead.
    */
-  private final ReadsFromRelation values;
+  private final ReadsFromRelation readsFrom;
 
   private final ValueChainBuilder chains;
 
-  private RepeatedValueAlgorithm(RegisterCalls all, int repeated, ReadsFromRelation values) {
-    this.all = all;
+  private RepeatedValueAlgorithm(
+      RegisterCalls registerCalls, int repeated, ReadsFromRelation readsFrom) {
+    this.registerCalls = registerCalls;
     this.repeated = repeated;
-    this.values = values;
-    calls = all.calls();
-    chains = new ValueChainBuilder(values);
+    this.readsFrom = readsFrom;
+    calls = registerCalls.calls();
+    chains = new ValueChainBuilder(readsFrom);
   }
 
   /**
-   * Creates the algorithm. Empty if several values are repeated, or if the outcome of a
-   * compare-and-set is unknown that would bring the repeated value back.
+   * Creates the algorithm. Empty if several values are repeated, or if a compare-and-set of unknown
+   * outcome would restore the repeated value.
    */
-  public static Optional<OrderFinder> of(RegisterCalls all) {
-    int[] found = all.found();
-    int[] left = all.left();
-    int[] writes = new int[all.values()];
-    writes[all.initial()]++;
+  public static Optional<OrderFinder> of(RegisterCalls registerCalls) {
+    int[] expected = registerCalls.expected();
+    int[] written = registerCalls.written();
+    int[] writes = new int[registerCalls.valueCount()];
+    writes[registerCalls.initial()]++;
     int repeated = ANY;
-    for (int value : left) {
+    for (int value : written) {
       if (value != ANY && ++writes[value] > 1) {
         if (repeated != ANY && repeated != value) {
           return Optional.empty();
@@ -62,31 +63,32 @@ public final class RepeatedValueAlgorithm implements OrderFinder {
     if (repeated == ANY) {
       return Optional.empty();
     }
-    for (int call = 0; call < left.length; call++) {
-      boolean isSwap = found[call] != ANY && found[call] != repeated;
-      if (isSwap && left[call] == repeated && all.calls().isCrashed(call)) {
+    for (int call = 0; call < written.length; call++) {
+      boolean isSwap = expected[call] != ANY && expected[call] != repeated;
+      if (isSwap && written[call] == repeated && registerCalls.calls().isCrashed(call)) {
         return Optional.empty();
       }
     }
     int known = repeated;
-    return ReadsFromRelation.of(withoutRepeated(all, repeated))
-        .map(values -> new RepeatedValueAlgorithm(all, known, values));
+    return ReadsFromRelation.of(withoutRepeated(registerCalls, repeated))
+        .map(values -> new RepeatedValueAlgorithm(registerCalls, known, values));
   }
 
-  private static RegisterCalls withoutRepeated(RegisterCalls all, int repeated) {
-    int[] found = all.found().clone();
-    int[] left = all.left().clone();
-    int values = all.values();
-    for (int call = 0; call < found.length; call++) {
-      boolean finds = found[call] != ANY && found[call] != repeated;
-      found[call] = finds ? found[call] : ANY;
-      if (left[call] == repeated) {
-        left[call] = finds ? values++ : ANY;
+  private static RegisterCalls withoutRepeated(RegisterCalls registerCalls, int repeated) {
+    int[] expected = registerCalls.expected().clone();
+    int[] written = registerCalls.written().clone();
+    int values = registerCalls.valueCount();
+    for (int call = 0; call < expected.length; call++) {
+      boolean finds = expected[call] != ANY && expected[call] != repeated;
+      expected[call] = finds ? expected[call] : ANY;
+      if (written[call] == repeated) {
+        written[call] = finds ? values++ : ANY;
       }
     }
-    int initial = all.initial() == repeated ? values++ : all.initial();
-    int[] valueOf = Arrays.copyOf(all.valueOf(), values);
-    return new RegisterCalls(all.calls(), found, left, valueOf, initial, all.initialName());
+    int initial = registerCalls.initial() == repeated ? values++ : registerCalls.initial();
+    int[] valueOf = Arrays.copyOf(registerCalls.valueOf(), values);
+    return new RegisterCalls(
+        registerCalls.calls(), expected, written, valueOf, initial, registerCalls.initialName());
   }
 
   @Override
@@ -96,7 +98,7 @@ public final class RepeatedValueAlgorithm implements OrderFinder {
 
   @Override
   public Optional<int[]> order(int last) {
-    if (values.unfounded(last).isPresent() || chains.contradiction().isPresent()) {
+    if (readsFrom.resolveReads(last).isPresent() || chains.buildAndCheck().isPresent()) {
       return Optional.empty();
     }
     RepeatedValueTimeline timeline =
@@ -104,50 +106,57 @@ public final class RepeatedValueAlgorithm implements OrderFinder {
     for (int i = 0; i < chains.all().size(); i++) {
       addChain(timeline, i);
     }
-    for (int call = 0; call < values.seen(); call++) {
+    for (int call = 0; call < readsFrom.invokedCount(); call++) {
       addCall(timeline, call);
     }
-    RepeatedValueSchedule schedule = new RepeatedValueSchedule(all.initial() == repeated);
+    RepeatedValueSchedule schedule = new RepeatedValueSchedule(registerCalls.initial() == repeated);
     return timeline.perform(schedule) ? Optional.of(order(schedule.order())) : Optional.empty();
   }
 
   private void addChain(RepeatedValueTimeline timeline, int number) {
     ValueChain chain = chains.all().get(number);
-    if (chain.head() == values.initial && all.initial() == repeated) {
+    if (chain.head() == readsFrom.initial && registerCalls.initial() == repeated) {
       return;
     }
-    int writer = values.writer[chain.head()];
-    boolean finds = writer != NONE && all.found()[writer] == repeated;
-    boolean leaves = chain.tail() >= all.values();
+    int writer = readsFrom.writer[chain.head()];
+    boolean finds = writer != NONE && registerCalls.expected()[writer] == repeated;
+    boolean leaves = chain.tail() >= registerCalls.valueCount();
     int end = chain.firstReturn();
-    timeline.add(new Task(calls.size() + number, finds, leaves, end), chain.lastBegin(), end);
+    timeline.add(new Task(calls.size() + number, finds, leaves, end), chain.lastInvocation(), end);
   }
 
   /** Adds a call that finds or leaves the repeated value, unless it belongs to a chain. */
   private void addCall(RepeatedValueTimeline timeline, int call) {
-    boolean finds = all.found()[call] == repeated;
-    boolean leaves = all.left()[call] == repeated || (finds && all.left()[call] == ANY);
-    boolean isInChain = values.left[call] != ANY && values.happened(call);
-    int end = values.returned(call);
+    boolean finds = registerCalls.expected()[call] == repeated;
+    boolean leaves =
+        registerCalls.written()[call] == repeated
+            || (finds && registerCalls.written()[call] == ANY);
+    boolean isInChain = readsFrom.written[call] != ANY && readsFrom.tookEffect(call);
+    int end = readsFrom.returned(call);
     if (leaves && !isInChain && (!finds || end != Calls.NEVER)) {
       timeline.add(new Task(call, finds, true, end), calls.invoked()[call], end);
     }
   }
 
   /**
-   * @param tasks the calls, and the chains with the numbers after them
+   * @param tasks task numbers: a call's number, or the number of calls plus a chain's index
    */
   private int[] order(int[] tasks) {
     ChainLinearization order =
-        new ChainLinearization(calls, all.found(), all.left(), values.writer.length, values.limit);
+        new ChainLinearization(
+            calls,
+            registerCalls.expected(),
+            registerCalls.written(),
+            readsFrom.writer.length,
+            readsFrom.limit);
     for (int place = 0; place < tasks.length; place++) {
-      order.begin(place, place);
+      order.startChain(place, place);
       if (tasks[place] < calls.size()) {
         order.add(tasks[place]);
       } else {
         ValueChain chain = chains.all().get(tasks[place] - calls.size());
-        order.leave(values.writer[chain.head()], chain.head());
-        chains.swaps(chain).forEach(call -> order.leave(call, values.left[call]));
+        order.addWriteAndReads(readsFrom.writer[chain.head()], chain.head());
+        chains.swaps(chain).forEach(call -> order.addWriteAndReads(call, readsFrom.written[call]));
       }
     }
     return order.order();

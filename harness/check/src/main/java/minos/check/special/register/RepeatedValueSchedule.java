@@ -9,26 +9,25 @@ import java.util.PriorityQueue;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides when a repeated value is there, and performs everything else between. Each task has a
- * first and a last moment.
+ * Decides when the register holds the repeated value, and schedules all other tasks in between.
+ * Each task has an earliest moment and a deadline.
  *
- * <p>The value is scarce: each of the tasks that bring it back does so once. So it is brought back
- * as late as possible, when a task that needs it must be done, and by the task that has the least
- * time left. A task that replaces it waits as long as possible, too. What costs nothing is done at
- * once: reads while the value is there, and writes while it is not. Whoever performs the tasks in
- * another order can exchange them step by step until they are in this one. So if this fails, no
- * order works.
+ * <p>Each task that restores the value can do so only once. So the value is restored as late as
+ * possible, when a task that needs it is due, and by the task with the earliest deadline. A task
+ * that replaces the value also waits as long as possible. Harmless tasks are done at once: reads
+ * while the value is present, and writes while it is absent. Any other valid order can be turned
+ * into this one by exchanging tasks. So if this order fails, no order works.
  */
 final class RepeatedValueSchedule {
 
   /**
    * A call or a chain of calls that take effect together.
    *
-   * @param finds whether it needs the repeated value
-   * @param leaves whether the value is there afterwards
-   * @param deadline rank of the event by which it must be done; greatest if it need not be done
+   * @param needsValue whether it needs the repeated value
+   * @param endsWithValue whether the register holds that value afterwards
+   * @param deadline rank of the event by which it must be done; the maximum if it need not be done
    */
-  record Task(int number, boolean finds, boolean leaves, int deadline) {
+  record Task(int number, boolean needsValue, boolean endsWithValue, int deadline) {
     static final Comparator<Task> BY_DEADLINE = Comparator.comparingInt(Task::deadline);
   }
 
@@ -36,38 +35,40 @@ final class RepeatedValueSchedule {
   private final BitSet done = new BitSet();
   private int[] order = new int[64];
   private int size;
-  private boolean isThere;
+  private boolean isPresent;
 
-  /** Open tasks that need the value and leave it. */
+  /** Open tasks that need the value and keep it. */
   private final List<Task> reads = new ArrayList<>();
 
   /** Open tasks that do not need the value, and replace it. */
   private final List<Task> writes = new ArrayList<>();
 
   /** Open tasks that need the value and replace it. */
-  private final PriorityQueue<Task> takes = new PriorityQueue<>(Task.BY_DEADLINE);
+  private final PriorityQueue<Task> consumers = new PriorityQueue<>(Task.BY_DEADLINE);
 
   /** Open tasks that bring the value back. */
-  private final PriorityQueue<Task> returns = new PriorityQueue<>(Task.BY_DEADLINE);
+  private final PriorityQueue<Task> restorers = new PriorityQueue<>(Task.BY_DEADLINE);
 
   /**
-   * @param isThere whether the repeated value is also the initial one
+   * Creates an empty schedule.
+   *
+   * @param isPresent whether the repeated value is also the initial one
    */
-  RepeatedValueSchedule(boolean isThere) {
-    this.isThere = isThere;
+  RepeatedValueSchedule(boolean isPresent) {
+    this.isPresent = isPresent;
   }
 
   /** Allows a task to be done from now on. */
   void begin(Task task) {
     begun.set(task.number());
-    if (task.finds() && !task.leaves()) {
-      takes.add(task);
-    } else if (task.leaves() && !task.finds()) {
-      returns.add(task);
-    } else if (task.finds() == isThere) {
+    if (task.needsValue() && !task.endsWithValue()) {
+      consumers.add(task);
+    } else if (task.endsWithValue() && !task.needsValue()) {
+      restorers.add(task);
+    } else if (task.needsValue() == isPresent) {
       perform(task);
     } else {
-      (task.finds() ? reads : writes).add(task);
+      (task.needsValue() ? reads : writes).add(task);
     }
   }
 
@@ -78,42 +79,42 @@ final class RepeatedValueSchedule {
 
   /** Performs a task now; returns false if the value that it needs cannot be there. */
   boolean doNow(Task task) {
-    if (task.finds()) {
-      if (!isThere && !bringBack()) {
+    if (task.needsValue()) {
+      if (!isPresent && !restoreValue()) {
         return false;
       }
-    } else if (isThere) {
-      useUp();
+    } else if (isPresent) {
+      consumeValue();
     }
     if (!done.get(task.number())) {
       perform(task);
     }
-    become(task.leaves());
+    setPresent(task.endsWithValue());
     return true;
   }
 
-  private boolean bringBack() {
-    Task task = next(returns);
+  private boolean restoreValue() {
+    Task task = next(restorers);
     if (task == null) {
       return false;
     }
     perform(task);
-    become(true);
+    setPresent(true);
     return true;
   }
 
   /** Performs tasks that can still make use of the value before it is replaced. */
-  private void useUp() {
-    Task task = next(takes);
+  private void consumeValue() {
+    Task task = next(consumers);
     if (task != null) {
       perform(task);
     }
-    become(false);
+    setPresent(false);
   }
 
-  private void become(boolean there) {
-    isThere = there;
-    List<Task> free = there ? reads : writes;
+  private void setPresent(boolean present) {
+    isPresent = present;
+    List<Task> free = present ? reads : writes;
     free.stream().filter(task -> !done.get(task.number())).forEach(this::perform);
     free.clear();
   }

@@ -15,45 +15,47 @@ import org.jspecify.annotations.Nullable;
  */
 final class RepeatedValueTimeline {
   /** For each event, the task that can be done from then on. */
-  private final @Nullable Task[] begins;
+  private final @Nullable Task[] enabledTasks;
 
   /** For each event, the task that must be done by then. */
-  private final @Nullable Task[] ends;
+  private final @Nullable Task[] dueTasks;
 
-  /** For each event L of a task that is certainly there for some time, its event E; otherwise 0. */
-  private final int[] until;
+  /** For each event L of a task whose L is before its E, the event E; otherwise 0. */
+  private final int[] heldUntil;
 
   /**
+   * Creates an empty timeline.
+   *
    * @param last the rank of the last event
    */
   RepeatedValueTimeline(int last) {
-    begins = new Task[last + 2];
-    ends = new Task[last + 2];
-    until = new int[last + 2];
+    enabledTasks = new Task[last + 2];
+    dueTasks = new Task[last + 2];
+    heldUntil = new int[last + 2];
   }
 
   /**
    * Adds a task.
    *
-   * @param lastBegin rank of the last invocation among its calls
+   * @param lastInvocation rank of the last invocation among its calls
    * @param firstReturn rank of the first return; -1 for a chain that begins with the initial value
    */
-  void add(Task task, int lastBegin, int firstReturn) {
-    int begin = lastBegin + 1;
+  void add(Task task, int lastInvocation, int firstReturn) {
+    int begin = lastInvocation + 1;
     int end = firstReturn == Calls.NEVER ? firstReturn : firstReturn + 1;
-    begins[Math.min(begin, end)] = task;
+    enabledTasks[Math.min(begin, end)] = task;
     if (end < begin) {
-      until[end] = begin;
+      heldUntil[end] = begin;
     } else if (end != Calls.NEVER) {
-      ends[end] = task;
+      dueTasks[end] = task;
     }
   }
 
   /** Performs all tasks in time; returns false if that is not possible. */
   boolean perform(RepeatedValueSchedule schedule) {
-    for (int at = 0; at < begins.length; at++) {
-      int end = Math.max(at, until[at]);
-      Task task = begins[at];
+    for (int at = 0; at < enabledTasks.length; at++) {
+      int end = Math.max(at, heldUntil[at]);
+      Task task = enabledTasks[at];
       if (end > at && task != null) {
         if (!finish(schedule, at + 1, end) || !schedule.doNow(task)) {
           return false;
@@ -72,18 +74,21 @@ final class RepeatedValueTimeline {
 
   private void begin(RepeatedValueSchedule schedule, int from, int to) {
     for (int at = from; at <= to; at++) {
-      Task task = begins[at];
+      Task task = enabledTasks[at];
       if (task != null) {
         schedule.begin(task);
       }
     }
   }
 
-  /** Returns false if a task cannot be done in time, or is certainly there at the same time. */
+  /**
+   * Performs the tasks that are due in a range of events. Returns false if one cannot be done, or
+   * if another task's interval from L to E begins there.
+   */
   private boolean finish(RepeatedValueSchedule schedule, int from, int to) {
     for (int at = from; at <= to; at++) {
-      Task task = ends[at];
-      if (until[at] > 0 || (task != null && !schedule.finish(task))) {
+      Task task = dueTasks[at];
+      if (heldUntil[at] > 0 || (task != null && !schedule.finish(task))) {
         return false;
       }
     }

@@ -9,8 +9,8 @@ package minos.check.special.register;
  *     value
  * @param last the call that was invoked last; {@code NO_CALL} if there is none
  * @param firstReturn the rank of that return, or {@link #BEFORE_ALL}
- * @param lastBegin the rank of that invocation, or {@link #BEFORE_ALL}
+ * @param lastInvocation the rank of that invocation, or {@link #BEFORE_ALL}
  */
-record ValueChain(int head, int tail, int first, int last, int firstReturn, int lastBegin) {
+record ValueChain(int head, int tail, int first, int last, int firstReturn, int lastInvocation) {
   static final int BEFORE_ALL = -1;
 }

@@ -24,9 +24,9 @@ import minos.check.special.SpecializedAlgorithm;
 final class ValueChainBuilder {
   private static final int NONE = SpecializedAlgorithm.NO_CALL;
 
-  private final ReadsFromRelation values;
-  private final int[] found;
-  private final int[] left;
+  private final ReadsFromRelation readsFrom;
+  private final int[] expected;
+  private final int[] written;
 
   /** For each value, the call that swapped it for the next value of its chain. */
   private final int[] swap;
@@ -34,11 +34,11 @@ final class ValueChainBuilder {
   private final List<ValueChain> chains = new ArrayList<>();
   private int chainedSwaps;
 
-  ValueChainBuilder(ReadsFromRelation values) {
-    this.values = values;
-    found = values.found;
-    left = values.left;
-    swap = new int[values.writer.length];
+  ValueChainBuilder(ReadsFromRelation readsFrom) {
+    this.readsFrom = readsFrom;
+    expected = readsFrom.expected;
+    written = readsFrom.written;
+    swap = new int[readsFrom.writer.length];
   }
 
   /** The chains, beginning with the one that contains the initial value. */
@@ -47,15 +47,15 @@ final class ValueChainBuilder {
   }
 
   /** Builds the chains; returns calls of one chain that contradict each other, if there are any. */
-  Optional<BitSet> contradiction() {
+  Optional<BitSet> buildAndCheck() {
     chains.clear();
-    return swappedTwice().or(this::misplaced);
+    return linkSwaps().or(this::buildChains);
   }
 
   /** The compare-and-set calls of a chain, in order. */
   IntStream swaps(ValueChain chain) {
     return IntStream.iterate(
-            chain.head(), value -> value != chain.tail(), value -> left[swap[value]])
+            chain.head(), value -> value != chain.tail(), value -> written[swap[value]])
         .map(value -> swap[value]);
   }
 
@@ -68,12 +68,12 @@ final class ValueChainBuilder {
     int latest = ValueChain.BEFORE_ALL;
     int second = ValueChain.BEFORE_ALL;
     for (ValueChain chain : chains) {
-      second = Math.max(second, Math.min(latest, chain.lastBegin()));
-      latest = Math.max(latest, chain.lastBegin());
+      second = Math.max(second, Math.min(latest, chain.lastInvocation()));
+      latest = Math.max(latest, chain.lastInvocation());
     }
     BitSet tails = new BitSet();
     for (ValueChain chain : chains) {
-      int others = chain.lastBegin() == latest ? second : latest;
+      int others = chain.lastInvocation() == latest ? second : latest;
       if (chain.firstReturn() > others || chains.size() == 1) {
         tails.set(chain.tail());
       }
@@ -81,73 +81,77 @@ final class ValueChainBuilder {
     return tails;
   }
 
-  private Optional<BitSet> swappedTwice() {
+  private Optional<BitSet> linkSwaps() {
     Arrays.fill(swap, NONE);
-    int seen = values.seen();
-    for (int call = 0; call < seen; call++) {
-      if (left[call] != RegisterTransitions.ANY
-          && found[call] != RegisterTransitions.ANY
-          && values.happened(call)) {
-        int other = swap[found[call]];
+    int invokedCount = readsFrom.invokedCount();
+    for (int call = 0; call < invokedCount; call++) {
+      if (written[call] != RegisterTransitions.ANY
+          && expected[call] != RegisterTransitions.ANY
+          && readsFrom.tookEffect(call)) {
+        int other = swap[expected[call]];
         if (other != NONE) {
-          return Optional.of(values.core(other, call));
+          return Optional.of(readsFrom.withDependencies(other, call));
         }
-        swap[found[call]] = call;
+        swap[expected[call]] = call;
       }
     }
     return Optional.empty();
   }
 
   /** Builds the chains and looks for contradictions within each. */
-  private Optional<BitSet> misplaced() {
-    int seen = values.seen();
+  private Optional<BitSet> buildChains() {
+    int invokedCount = readsFrom.invokedCount();
     chainedSwaps = 0;
     int swaps = 0;
-    Optional<BitSet> misplaced = chain(values.initial, NONE);
-    for (int call = 0; call < seen && misplaced.isEmpty(); call++) {
-      if (left[call] != RegisterTransitions.ANY && values.happened(call)) {
-        if (found[call] == RegisterTransitions.ANY) {
-          misplaced = chain(left[call], call);
+    Optional<BitSet> contradiction = buildChain(readsFrom.initial, NONE);
+    for (int call = 0; call < invokedCount && contradiction.isEmpty(); call++) {
+      if (written[call] != RegisterTransitions.ANY && readsFrom.tookEffect(call)) {
+        if (expected[call] == RegisterTransitions.ANY) {
+          contradiction = buildChain(written[call], call);
         } else {
           swaps++;
         }
       }
     }
-    return misplaced.isEmpty() && swaps > chainedSwaps ? Optional.of(circle()) : misplaced;
+    return contradiction.isEmpty() && swaps > chainedSwaps
+        ? Optional.of(findCycle())
+        : contradiction;
   }
 
-  private Optional<BitSet> chain(int head, int begin) {
-    int first = begin;
-    int last = begin;
+  private Optional<BitSet> buildChain(int head, int headWriter) {
+    int first = headWriter;
+    int last = headWriter;
     int value = head;
-    int leaver = begin;
+    int writer = headWriter;
     while (true) {
-      if (leaver != NONE && values.returned(leaver) < invoked(last)) {
-        return Optional.of(values.core(last, leaver));
+      if (writer != NONE && readsFrom.returned(writer) < invoked(last)) {
+        return Optional.of(readsFrom.withDependencies(last, writer));
       }
-      int finder = values.firstFinder[value];
-      if (finder != NONE && last != NONE && values.returned(finder) < invoked(last)) {
-        return Optional.of(values.core(last, finder));
+      int reader = readsFrom.firstReader[value];
+      if (reader != NONE && last != NONE && readsFrom.returned(reader) < invoked(last)) {
+        return Optional.of(readsFrom.withDependencies(last, reader));
       }
-      first = leaver == NONE ? first : earlier(first, leaver, begin);
-      first = finder == NONE ? first : earlier(first, finder, begin);
-      last = later(last, values.lastFinder[value]);
+      first = writer == NONE ? first : earlier(first, writer, headWriter);
+      first = reader == NONE ? first : earlier(first, reader, headWriter);
+      last = later(last, readsFrom.lastReader[value]);
       if (swap[value] == NONE) {
         break;
       }
       chainedSwaps++;
-      leaver = swap[value];
-      last = later(last, leaver);
-      value = left[leaver];
+      writer = swap[value];
+      last = later(last, writer);
+      value = written[writer];
     }
-    int firstReturn = first == NONE ? ValueChain.BEFORE_ALL : values.returned(first);
+    int firstReturn = first == NONE ? ValueChain.BEFORE_ALL : readsFrom.returned(first);
     chains.add(new ValueChain(head, value, first, last, firstReturn, invoked(last)));
     return Optional.empty();
   }
 
   /** The one of two calls that returned first; none if the chain begins with the initial value. */
-  private int earlier(int first, int call, int begin) {
-    return begin != NONE && values.returned(call) < values.returned(first) ? call : first;
+  private int earlier(int first, int call, int headWriter) {
+    return headWriter != NONE && readsFrom.returned(call) < readsFrom.returned(first)
+        ? call
+        : first;
   }
 
   private int later(int last, int call) {
@@ -155,25 +159,25 @@ final class ValueChainBuilder {
   }
 
   private int invoked(int call) {
-    return call == NONE ? ValueChain.BEFORE_ALL : values.calls.invoked()[call];
+    return call == NONE ? ValueChain.BEFORE_ALL : readsFrom.calls.invoked()[call];
   }
 
   /**
    * Finds compare-and-set calls that form a cycle: each found the value that the previous one
    * wrote.
    */
-  private BitSet circle() {
+  private BitSet findCycle() {
     BitSet chained = new BitSet();
     for (ValueChain chain : chains) {
       swaps(chain).forEach(chained::set);
     }
     int call = 0;
-    while (found[call] == RegisterTransitions.ANY
-        || left[call] == RegisterTransitions.ANY
-        || !values.happened(call)
+    while (expected[call] == RegisterTransitions.ANY
+        || written[call] == RegisterTransitions.ANY
+        || !readsFrom.tookEffect(call)
         || chained.get(call)) {
       call++;
     }
-    return values.core(call);
+    return readsFrom.withDependencies(call);
   }
 }

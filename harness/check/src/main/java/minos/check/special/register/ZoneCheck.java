@@ -14,29 +14,30 @@ import minos.check.special.SpecializedAlgorithm;
  * linear time, whatever the concurrency (Gibbons and Korach, Testing Shared Memories, 1997, with
  * the zones of Golab, Li and Shah, 2011; extended to compare-and-set and unknown outcomes).
  *
- * <p>Compare-and-set links values to {@link ValueChainBuilder}. In an order that explains all
- * calls, the calls of a chain are adjacent.
+ * <p>Compare-and-set links values into chains, see {@link ValueChainBuilder}. In an order that
+ * explains all calls, the calls of a chain are adjacent.
  *
  * <p>Let L be the first return in a chain, and E the last invocation. If L is before E, the object
  * certainly holds the chain's values from L to E (a forward zone), and two such zones must not
  * overlap. Otherwise all calls of the chain are open from E to L (a backward zone) and can take
- * effect together at any moment of it that no forward zone covers; there is none only if a single
- * forward zone covers it all. Conversely, if no two zones conflict, forward zones can be ordered by
- * time, and each backward zone put at a free moment: this order explains all calls.
+ * effect together at any moment of it that no forward zone covers. Such a moment exists unless a
+ * single forward zone covers the whole backward zone. Conversely, if no two zones conflict, forward
+ * zones can be ordered by time, and each backward zone put at a free moment: this order explains
+ * all calls.
  */
 public final class ZoneCheck {
   private static final int NONE = -1;
 
-  private final ReadsFromRelation values;
+  private final ReadsFromRelation readsFrom;
   private final ValueChainBuilder chains;
 
   /** For each event, the chain whose zone begins there. */
   private final int[] zoneAt;
 
-  private ZoneCheck(ReadsFromRelation values) {
-    this.values = values;
-    chains = new ValueChainBuilder(values);
-    zoneAt = new int[values.calls.events().length];
+  private ZoneCheck(ReadsFromRelation readsFrom) {
+    this.readsFrom = readsFrom;
+    chains = new ValueChainBuilder(readsFrom);
+    zoneAt = new int[readsFrom.calls.events().length];
   }
 
   /**
@@ -58,25 +59,26 @@ public final class ZoneCheck {
    * @param last the rank of the event
    */
   Optional<BitSet> contradiction(int last) {
-    return values.unfounded(last).or(chains::contradiction).or(this::conflicting);
+    return readsFrom.resolveReads(last).or(chains::buildAndCheck).or(this::findZoneConflict);
   }
 
-  private Optional<BitSet> conflicting() {
+  private Optional<BitSet> findZoneConflict() {
     List<ValueChain> all = chains.all();
     Arrays.fill(zoneAt, NONE);
     for (int i = 1; i < all.size(); i++) {
-      zoneAt[Math.min(all.get(i).firstReturn(), all.get(i).lastBegin())] = i;
+      zoneAt[Math.min(all.get(i).firstReturn(), all.get(i).lastInvocation())] = i;
     }
     ValueChain forward = all.getFirst();
     for (int rank = 0; rank < zoneAt.length; rank++) {
       if (zoneAt[rank] != NONE) {
         ValueChain chain = all.get(zoneAt[rank]);
         int begin = chain.firstReturn();
-        int end = forward.lastBegin();
-        boolean isForward = begin < chain.lastBegin();
+        int end = forward.lastInvocation();
+        boolean isForward = begin < chain.lastInvocation();
         if (rank < end && (isForward || begin < end)) {
           return Optional.of(
-              values.core(forward.first(), forward.last(), chain.first(), chain.last()));
+              readsFrom.withDependencies(
+                  forward.first(), forward.last(), chain.first(), chain.last()));
         }
         if (isForward) {
           forward = chain;
@@ -96,16 +98,16 @@ public final class ZoneCheck {
     if (contradiction(last).isPresent()) {
       throw new IllegalStateException("contradictory calls have no order");
     }
-    int[] left = values.left;
+    int[] written = readsFrom.written;
     ChainLinearization order =
         new ChainLinearization(
-            values.calls, values.found, left, values.writer.length, values.limit);
+            readsFrom.calls, readsFrom.expected, written, readsFrom.writer.length, readsFrom.limit);
     for (ValueChain chain : chains.all()) {
       int head = chain.head();
-      order.begin(chain.firstReturn(), chain.lastBegin());
-      order.leave(
-          head == values.initial ? SpecializedAlgorithm.NO_CALL : values.writer[head], head);
-      chains.swaps(chain).forEach(call -> order.leave(call, left[call]));
+      order.startChain(chain.firstReturn(), chain.lastInvocation());
+      order.addWriteAndReads(
+          head == readsFrom.initial ? SpecializedAlgorithm.NO_CALL : readsFrom.writer[head], head);
+      chains.swaps(chain).forEach(call -> order.addWriteAndReads(call, written[call]));
     }
     return order.order();
   }
@@ -116,11 +118,11 @@ public final class ZoneCheck {
    *
    * @param call the call that returns at the event and is not done yet
    */
-  BitSet possible(int call) {
-    if (contradiction(values.calls.returned()[call] - 1).isPresent()) {
+  BitSet possibleValuesAt(int call) {
+    if (contradiction(readsFrom.calls.returned()[call] - 1).isPresent()) {
       throw new IllegalStateException("the calls before call " + call + " contradict each other");
     }
-    BitSet possible = last();
+    BitSet possible = possibleFinalValues();
     addOpen(possible, call);
     return possible;
   }
@@ -129,10 +131,10 @@ public final class ZoneCheck {
    * The calls of unknown outcome that certainly took effect, because another call read what they
    * wrote.
    */
-  public BitSet proven() {
+  public BitSet observedCrashedCalls() {
     BitSet proven = new BitSet();
-    for (int call = 0; call < values.calls.size(); call++) {
-      proven.set(call, values.calls.isCrashed(call) && values.happened(call));
+    for (int call = 0; call < readsFrom.calls.size(); call++) {
+      proven.set(call, readsFrom.calls.isCrashed(call) && readsFrom.tookEffect(call));
     }
     return proven;
   }
@@ -141,34 +143,34 @@ public final class ZoneCheck {
    * The values that the object may have after all calls; to be called only if there is no
    * contradiction.
    */
-  public BitSet last() {
+  public BitSet possibleFinalValues() {
     return chains.possibleTails();
   }
 
   /**
    * The calls that no later call can depend on; to be called only if there is no contradiction.
    *
-   * @param rank of an event: from it on, calls may begin and return of which nothing is known yet
+   * @param rank the rank from which on yet unknown calls may begin and return
    */
   public BitSet forgettable(int rank) {
-    return new DiscardableRegisterCalls(values, chains).before(rank);
+    return new DiscardableRegisterCalls(readsFrom, chains).before(rank);
   }
 
   private void addOpen(BitSet possible, int refused) {
-    int[] found = values.found;
-    int[] left = values.left;
-    int seen = values.seen();
+    int[] expected = readsFrom.expected;
+    int[] written = readsFrom.written;
+    int invokedCount = readsFrom.invokedCount();
     for (boolean changed = true; changed; ) {
       changed = false;
-      for (int call = 0; call < seen; call++) {
-        if (left[call] != RegisterTransitions.ANY
+      for (int call = 0; call < invokedCount; call++) {
+        if (written[call] != RegisterTransitions.ANY
             && call != refused
-            && values.returned(call) == Calls.NEVER
-            && !values.calls.isCrashed(call)
-            && !possible.get(left[call])
-            && values.proof[left[call]] == NONE
-            && (found[call] == RegisterTransitions.ANY || possible.get(found[call]))) {
-          possible.set(left[call]);
+            && readsFrom.returned(call) == Calls.NEVER
+            && !readsFrom.calls.isCrashed(call)
+            && !possible.get(written[call])
+            && readsFrom.provingRead[written[call]] == NONE
+            && (expected[call] == RegisterTransitions.ANY || possible.get(expected[call]))) {
+          possible.set(written[call]);
           changed = true;
         }
       }

@@ -12,60 +12,65 @@ import minos.check.search.SearchResult;
 import minos.check.special.FirstContradictionFinder;
 
 /**
- * Finds the first event that makes the calls on a register contradictory, for {@link ZoneCheck}. An
- * event after a contradiction has one, too.
+ * Finds the first event that makes the calls on a register contradictory, for {@link ZoneCheck}. A
+ * contradiction persists at all later events.
  */
-public record ZoneRefutation(Calls calls, RegisterTransitions values, ZoneCheck zones) {
-  private static final int SHRINK_MAX = 64;
-  private static final int POSSIBLE_MAX = 20;
+public record ZoneRefutation(Calls calls, RegisterTransitions register, ZoneCheck zones) {
+  private static final int SHRINKABLE_CALLS_MAX = 64;
+  private static final int REPORTED_STATES_MAX = 20;
 
   /**
-   * @param core calls that contradict each other, the refused one among them
+   * The earliest contradiction.
+   *
+   * @param core calls that contradict each other, including the refused call
    */
   public record Refuted(SearchResult.Refused refused, BitSet core) {}
 
   /**
    * Searches backwards from a known contradiction to the first event that has one.
    *
-   * @param judged the calls of the zones, with kinds
+   * @param input the calls of the zones, with kinds
    */
-  public static Refuted refuted(
-      CallsByObject.SearchInput judged, ZoneCheck zones, BitSet found, SearchBudget budget) {
-    if (!(judged.steps() instanceof RegisterTransitions values)) {
+  public static Refuted findEarliest(
+      CallsByObject.SearchInput input, ZoneCheck zones, BitSet contradiction, SearchBudget budget) {
+    if (!(input.transitions() instanceof RegisterTransitions register)) {
       throw new IllegalArgumentException("a zone check needs the calls of a register");
     }
-    return new ZoneRefutation(judged.calls(), values, zones).refuted(found, budget);
+    return new ZoneRefutation(input.calls(), register, zones).findEarliest(contradiction, budget);
   }
 
-  private Refuted refuted(BitSet found, SearchBudget budget) {
+  private Refuted findEarliest(BitSet contradiction, SearchBudget budget) {
     int event =
         FirstContradictionFinder.of(
-            proven(found, calls.events().length - 1).getAsInt(),
+            lastReturn(contradiction, calls.events().length - 1).getAsInt(),
             probe ->
                 zones
                     .contradiction(probe)
-                    .map(core -> proven(core, probe))
+                    .map(core -> lastReturn(core, probe))
                     .orElse(OptionalInt.empty()));
     BitSet core = zones.contradiction(event).orElseThrow();
     int call = calls.events()[event] >> 1;
     List<String> possible =
-        zones.possible(call).stream().limit(POSSIBLE_MAX).mapToObj(values::describe).toList();
+        zones.possibleValuesAt(call).stream()
+            .limit(REPORTED_STATES_MAX)
+            .mapToObj(register::describe)
+            .toList();
     return new Refuted(new SearchResult.Refused(call, possible), shrunk(core, call, budget));
   }
 
   /** The event by which all calls of a contradiction have returned. */
-  private OptionalInt proven(BitSet core, int event) {
+  private OptionalInt lastReturn(BitSet core, int event) {
     return OptionalInt.of(FirstContradictionFinder.lastReturn(calls, core, event));
   }
 
   private BitSet shrunk(BitSet core, int refused, SearchBudget budget) {
-    if (core.cardinality() > SHRINK_MAX) {
+    if (core.cardinality() > SHRINKABLE_CALLS_MAX) {
       return core;
     }
     int[] members = core.stream().toArray();
     BitSet kept =
         ContradictionShrinker.core(
-            calls.only(core).packed(), values, core.get(0, refused).cardinality(), budget);
+            calls.only(core).reranked(), register, core.get(0, refused).cardinality(), budget);
     BitSet smaller = new BitSet();
     kept.stream().forEach(member -> smaller.set(members[member]));
     return smaller;

@@ -17,31 +17,33 @@ final class CallOrderBuilder {
   private int size;
 
   /**
-   * @param most the largest possible number of calls
+   * Creates an empty order.
+   *
+   * @param capacity the largest possible number of calls
    */
-  CallOrderBuilder(int most) {
-    calls = new int[most];
-    keys = new long[most];
+  CallOrderBuilder(int capacity) {
+    calls = new int[capacity];
+    keys = new long[capacity];
   }
 
   /** Adds a call that takes a value out, after those already added for this moment. */
-  void take(int call, int moment) {
+  void addTake(int call, int moment) {
     add(call, moment, TAKES);
   }
 
   /** Adds a call that finds nothing to take. */
-  void empty(int call, int moment) {
+  void addEmptyTake(int call, int moment) {
     add(call, moment, INSTANT);
   }
 
   /** Adds a value that is put in and taken out at once. */
-  void instant(int put, int take, int moment) {
+  void addPutAndTake(int put, int take, int moment) {
     add(put, moment, INSTANT);
     add(take, moment, INSTANT);
   }
 
   /** Adds a call that puts a value in, after those already added for this moment. */
-  void put(int call, int moment) {
+  void addPut(int call, int moment) {
     add(call, moment, PUTS);
   }
 

@@ -14,6 +14,8 @@ final class CoverageTree {
   private final int[] added;
 
   /**
+   * Builds the tree.
+   *
    * @param counts for each moment, how many intervals cover it
    */
   CoverageTree(int[] counts) {

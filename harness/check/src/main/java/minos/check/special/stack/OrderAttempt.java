@@ -6,13 +6,13 @@ import java.util.Optional;
  * The result of an attempt to find an order, after {@link UnknownTakeMatcher} assumed which call
  * took which value.
  *
- * @param order of the calls; empty if there is none under this assumption
+ * @param order the order of the calls; empty if there is none under this assumption
  * @param blocking the values that prevent an order
- * @param event at which at least one of them had to be gone
+ * @param deadline the event by which at least one of these values had to be removed
  */
 @SuppressWarnings("ArrayRecordComponent") // never compared
-record OrderAttempt(Optional<int[]> order, int[] blocking, int event) {
-  static OrderAttempt failed(int[] blocking, int event) {
-    return new OrderAttempt(Optional.empty(), blocking, event);
+record OrderAttempt(Optional<int[]> order, int[] blocking, int deadline) {
+  static OrderAttempt failed(int[] blocking, int deadline) {
+    return new OrderAttempt(Optional.empty(), blocking, deadline);
   }
 }

@@ -38,13 +38,13 @@ public final class PriorityQueueAlgorithm extends PutAndTakeAlgorithm {
   /** The values that were enqueued, the smallest first. */
   private final int[] sorted;
 
-  private PriorityQueueAlgorithm(DistinctValueCalls all, long[] priority) {
-    super(all);
+  private PriorityQueueAlgorithm(DistinctValueCalls valueCalls, long[] priority) {
+    super(valueCalls);
     this.priority = priority;
 
     sorted =
         IntStream.range(0, priority.length)
-            .filter(value -> all.put()[value] != NO_CALL)
+            .filter(value -> valueCalls.put()[value] != NO_CALL)
             .boxed()
             .sorted(Comparator.comparingLong(value -> priority[value]))
             .mapToInt(value -> value)
@@ -57,18 +57,19 @@ public final class PriorityQueueAlgorithm extends PutAndTakeAlgorithm {
    */
   public static Optional<SpecializedAlgorithm> of(Calls calls) {
     return DistinctValueCalls.of(calls, "enqueue", "dequeue")
-        .flatMap(all -> priorities(all).map(known -> new PriorityQueueAlgorithm(all, known)))
-        .filter(PutAndTakeAlgorithm::decides)
+        .flatMap(valueCalls ->
+            priorities(valueCalls).map(known -> new PriorityQueueAlgorithm(valueCalls, known)))
+        .filter(PutAndTakeAlgorithm::isConclusive)
         .map(algorithm -> algorithm);
   }
 
-  private static Optional<long[]> priorities(DistinctValueCalls all) {
-    Columns columns = all.calls().columns();
-    long[] priority = new long[all.put().length];
+  private static Optional<long[]> priorities(DistinctValueCalls valueCalls) {
+    Columns columns = valueCalls.calls().columns();
+    long[] priority = new long[valueCalls.put().length];
     for (int value = 0; value < priority.length; value++) {
-      int enqueue = all.put()[value];
+      int enqueue = valueCalls.put()[value];
       if (enqueue != NO_CALL) {
-        Object argument = columns.values().get(columns.argument(all.calls().op()[enqueue]));
+        Object argument = columns.values().get(columns.argument(valueCalls.calls().op()[enqueue]));
         if (!(argument instanceof Long number)) {
           return Optional.empty();
         }
@@ -80,36 +81,38 @@ public final class PriorityQueueAlgorithm extends PutAndTakeAlgorithm {
 
   @Override
   public Optional<Contradiction> contradiction(int last) {
-    ValueLifetimes lives = new ValueLifetimes(all, last).withLaterTakes();
-    if (lives.contradiction().isPresent()) {
-      return lives.contradiction();
+    ValueLifetimes lifetimes = new ValueLifetimes(valueCalls, last).addLaterTakes();
+    if (lifetimes.contradiction().isPresent()) {
+      return lifetimes.contradiction();
     }
-    PriorityQueueSchedule schedule = schedule(lives, false);
-    int blocked = schedule.firstBlocked();
+    PriorityQueueSchedule schedule = schedule(lifetimes, false);
+    int blocked = schedule.scheduleUntilBlocked();
     if (blocked != NO_CALL) {
-      int dequeue = lives.take(blocked);
-      return Optional.of(clash(lives, schedule, dequeue, schedule.earliest(blocked)));
+      int dequeue = lifetimes.take(blocked);
+      return Optional.of(blockedDequeue(lifetimes, schedule, dequeue, schedule.earliest(blocked)));
     }
-    for (int dequeue : lives.emptyTakes()) {
+    for (int dequeue : lifetimes.emptyTakes()) {
       if (schedule.firstEmpty(calls().invoked()[dequeue]) >= calls().returned()[dequeue]) {
-        return Optional.of(clash(lives, schedule, dequeue, calls().invoked()[dequeue]));
+        return Optional.of(
+            blockedDequeue(lifetimes, schedule, dequeue, calls().invoked()[dequeue]));
       }
     }
-    return unknownTakes.length == 0 ? Optional.empty() : matcher(lives).shortage();
+    return unknownTakes.length == 0 ? Optional.empty() : matcher(lifetimes).shortage();
   }
 
   /**
    * @param withUnknown whether to include values that no call is known to have dequeued, although a
    *     dequeue of unknown outcome may have taken them
    */
-  private PriorityQueueSchedule schedule(ValueLifetimes lives, boolean withUnknown) {
-    boolean isWhole = withUnknown || unknownTakes.length == 0;
-    int[] some =
+  private PriorityQueueSchedule schedule(ValueLifetimes lifetimes, boolean withUnknown) {
+    boolean includesAll = withUnknown || unknownTakes.length == 0;
+    int[] values =
         IntStream.of(sorted)
-            .filter(value -> lives.putBegan(value) < lives.end() && lives.isCertain(value))
-            .filter(value -> isWhole || lives.take(value) != NO_CALL)
+            .filter(
+                value -> lifetimes.putBegan(value) < lifetimes.end() && lifetimes.isCertain(value))
+            .filter(value -> includesAll || lifetimes.take(value) != NO_CALL)
             .toArray();
-    return new PriorityQueueSchedule(lives, some, priority.length);
+    return new PriorityQueueSchedule(lifetimes, values, priority.length);
   }
 
   /**
@@ -117,17 +120,17 @@ public final class PriorityQueueAlgorithm extends PutAndTakeAlgorithm {
    *
    * @param from the first moment at which the dequeue could take effect without them
    */
-  private Contradiction clash(
-      ValueLifetimes lives, PriorityQueueSchedule schedule, int dequeue, int from) {
+  private Contradiction blockedDequeue(
+      ValueLifetimes lifetimes, PriorityQueueSchedule schedule, int dequeue, int from) {
     int returned = calls().returned()[dequeue];
     int[] inside = schedule.covering(from, returned);
     boolean isCertain = inside.length > 0;
-    BitSet core = lives.calls(isCertain ? inside : schedule.blocking(from, returned));
+    BitSet core = lifetimes.calls(isCertain ? inside : schedule.blocking(from, returned));
     List<Operation> others = calls().operations(core);
-    int value = all.value()[dequeue];
+    int value = valueCalls.value()[dequeue];
     core.set(dequeue);
     if (value != NO_CALL) {
-      core.set(all.put()[value]);
+      core.set(valueCalls.put()[value]);
     }
     Operation refused = calls().operation(dequeue);
     if (isCertain) {
@@ -146,44 +149,46 @@ public final class PriorityQueueAlgorithm extends PutAndTakeAlgorithm {
    * empty.
    */
   @Override
-  UnknownTakeMatcher matcher(ValueLifetimes lives) {
+  UnknownTakeMatcher matcher(ValueLifetimes lifetimes) {
     int[] deadlines = new int[priority.length];
-    SuffixMinimum returned = new SuffixMinimum(lives.end());
-    for (int dequeue : lives.emptyTakes()) {
+    SuffixMinimum returned = new SuffixMinimum(lifetimes.end());
+    for (int dequeue : lifetimes.emptyTakes()) {
       returned.add(calls().invoked()[dequeue], calls().returned()[dequeue]);
     }
     for (int i = sorted.length - 1; i >= 0; i--) {
       int value = sorted[i];
-      boolean isSeen = lives.putBegan(value) < lives.end();
-      if (isSeen && lives.takeEnded(value) != Calls.NEVER) {
-        int earliest = lives.earliestTake(value);
-        returned.add(earliest, lives.takeEnded(value));
-      } else if (isSeen && lives.putEnded(value) != Calls.NEVER) {
-        deadlines[value] = returned.from(lives.putEnded(value));
+      boolean isVisible = lifetimes.putBegan(value) < lifetimes.end();
+      if (isVisible && lifetimes.takeEnded(value) != Calls.NEVER) {
+        int earliest = lifetimes.earliestTake(value);
+        returned.add(earliest, lifetimes.takeEnded(value));
+      } else if (isVisible && lifetimes.putEnded(value) != Calls.NEVER) {
+        deadlines[value] = returned.minimumFrom(lifetimes.putEnded(value));
       }
     }
-    return new UnknownTakeMatcher(lives, calls(), unknownTakes, deadlines);
+    return new UnknownTakeMatcher(lifetimes, calls(), unknownTakes, deadlines);
   }
 
   /**
+   * Tries to schedule all values.
+   *
    * @param withUnknown as in {@link #schedule}
    */
   @Override
-  OrderAttempt attempt(ValueLifetimes lives, boolean withUnknown) {
-    PriorityQueueSchedule schedule = schedule(lives, withUnknown);
-    int blocked = schedule.firstBlocked();
+  OrderAttempt attempt(ValueLifetimes lifetimes, boolean withUnknown) {
+    PriorityQueueSchedule schedule = schedule(lifetimes, withUnknown);
+    int blocked = schedule.scheduleUntilBlocked();
     if (blocked != NO_CALL) {
-      int returned = lives.takeEnded(blocked);
+      int returned = lifetimes.takeEnded(blocked);
       return OrderAttempt.failed(schedule.blocking(schedule.earliest(blocked), returned), returned);
     }
     CallOrderBuilder order = new CallOrderBuilder(2 * calls().size());
-    for (int dequeue : lives.emptyTakes()) {
+    for (int dequeue : lifetimes.emptyTakes()) {
       int invoked = calls().invoked()[dequeue];
       int returned = calls().returned()[dequeue];
       if (schedule.firstEmpty(invoked) >= returned) {
         return OrderAttempt.failed(schedule.blocking(invoked, returned), returned);
       }
-      order.empty(dequeue, schedule.firstEmpty(invoked));
+      order.addEmptyTake(dequeue, schedule.firstEmpty(invoked));
     }
     schedule.addTo(order);
     return new OrderAttempt(Optional.of(order.order()), new int[0], 0);

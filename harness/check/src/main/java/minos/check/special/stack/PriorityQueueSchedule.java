@@ -16,7 +16,7 @@ import minos.history.Indices;
 final class PriorityQueueSchedule {
   private static final int NONE = SpecializedAlgorithm.NO_CALL;
 
-  private final ValueLifetimes lives;
+  private final ValueLifetimes lifetimes;
 
   /** The values, the smallest first. */
   private final int[] sorted;
@@ -24,10 +24,10 @@ final class PriorityQueueSchedule {
   private final int end;
 
   /**
-   * Links each moment at which a value is in the queue to a later one, so that following the links
-   * leads to the next moment at which the queue is empty; links that moment to itself.
+   * Links that lead to the next moment at which the queue is empty: an occupied moment points to a
+   * later one, and an empty moment to itself.
    */
-  private final int[] next;
+  private final int[] nextEmpty;
 
   /** For each value, the moment at which it was dequeued; {@link ValueLifetimes#end} if never. */
   private final int[] dequeuedAt;
@@ -35,30 +35,32 @@ final class PriorityQueueSchedule {
   private int scheduled;
 
   /**
-   * @param sorted the values, the smallest first
-   * @param all number of all values
+   * Creates an empty schedule.
+   *
+   * @param sorted the values to schedule, the smallest first
+   * @param valueCount the total number of values
    */
-  PriorityQueueSchedule(ValueLifetimes lives, int[] sorted, int all) {
-    this.lives = lives;
+  PriorityQueueSchedule(ValueLifetimes lifetimes, int[] sorted, int valueCount) {
+    this.lifetimes = lifetimes;
     this.sorted = sorted;
-    end = lives.end();
-    next = IntStream.rangeClosed(0, end).toArray();
-    dequeuedAt = new int[all];
+    end = lifetimes.end();
+    nextEmpty = IntStream.rangeClosed(0, end).toArray();
+    dequeuedAt = new int[valueCount];
   }
 
   /** Schedules all values; returns the first one that cannot be dequeued in time, if any. */
-  int firstBlocked() {
+  int scheduleUntilBlocked() {
     for (; scheduled < sorted.length; scheduled++) {
       int value = sorted[scheduled];
       int free = firstEmpty(earliest(value));
-      if (free >= lives.takeEnded(value)) {
+      if (free >= lifetimes.takeEnded(value)) {
         return value;
       }
       dequeuedAt[value] = free;
-      for (int moment = lives.putEnded(value); moment < free; moment++) {
+      for (int moment = lifetimes.putEnded(value); moment < free; moment++) {
         moment = firstEmpty(moment);
         if (moment < free) {
-          next[moment] = moment + 1;
+          nextEmpty[moment] = moment + 1;
         }
       }
     }
@@ -67,15 +69,15 @@ final class PriorityQueueSchedule {
 
   /** The first moment at which the value can have been dequeued, if no other one is in the way. */
   int earliest(int value) {
-    return Math.min(end, lives.earliestTake(value));
+    return Math.min(end, lifetimes.earliestTake(value));
   }
 
   /** The first moment from a given one on at which no scheduled value is in the queue. */
   int firstEmpty(int from) {
     int moment = from;
-    while (next[moment] != moment) {
-      next[moment] = next[next[moment]];
-      moment = next[moment];
+    while (nextEmpty[moment] != moment) {
+      nextEmpty[moment] = nextEmpty[nextEmpty[moment]];
+      moment = nextEmpty[moment];
     }
     return moment;
   }
@@ -83,7 +85,7 @@ final class PriorityQueueSchedule {
   /** The scheduled values that were certainly in the queue, one of them at each moment; or none. */
   int[] covering(int from, int to) {
     int[] smaller = Arrays.copyOf(sorted, scheduled);
-    return lives.covering(Indices.sorted(smaller, lives::putEnded), from, to);
+    return lifetimes.covering(Indices.sorted(smaller, lifetimes::putEnded), from, to);
   }
 
   /**
@@ -111,11 +113,11 @@ final class PriorityQueueSchedule {
    * Returns the rank of the value that is in the queue at a moment and stays longest; looks only at
    * the smallest values.
    */
-  private int longestInside(int moment, int most) {
+  private int longestInside(int moment, int rankLimit) {
     int longest = NONE;
-    for (int rank = 0; rank < most; rank++) {
+    for (int rank = 0; rank < rankLimit; rank++) {
       boolean isInside =
-          lives.putEnded(sorted[rank]) <= moment && dequeuedAt[sorted[rank]] > moment;
+          lifetimes.putEnded(sorted[rank]) <= moment && dequeuedAt[sorted[rank]] > moment;
       if (isInside && (longest == NONE || dequeuedAt[sorted[rank]] > dequeuedAt[sorted[longest]])) {
         longest = rank;
       }
@@ -127,13 +129,13 @@ final class PriorityQueueSchedule {
   void addTo(CallOrderBuilder calls) {
     for (int value : sorted) {
       int dequeued = dequeuedAt[value];
-      if (dequeued < lives.putEnded(value)) {
-        calls.instant(lives.put(value), lives.take(value), dequeued);
+      if (dequeued < lifetimes.putEnded(value)) {
+        calls.addPutAndTake(lifetimes.put(value), lifetimes.take(value), dequeued);
         continue;
       }
-      calls.put(lives.put(value), lives.putEnded(value) - 1);
+      calls.addPut(lifetimes.put(value), lifetimes.putEnded(value) - 1);
       if (dequeued < end) {
-        calls.take(lives.take(value), dequeued);
+        calls.addTake(lifetimes.take(value), dequeued);
       }
     }
   }

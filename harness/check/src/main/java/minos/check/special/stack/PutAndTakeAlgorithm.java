@@ -14,44 +14,49 @@ import minos.check.special.ValueLifetimes;
 abstract class PutAndTakeAlgorithm implements SpecializedAlgorithm {
   private static final int ATTEMPTS_MAX = 100;
 
-  final DistinctValueCalls all;
+  final DistinctValueCalls valueCalls;
   final int[] unknownTakes;
 
-  PutAndTakeAlgorithm(DistinctValueCalls all) {
-    this.all = all;
-    unknownTakes = all.unknownTakes();
+  PutAndTakeAlgorithm(DistinctValueCalls valueCalls) {
+    this.valueCalls = valueCalls;
+    unknownTakes = valueCalls.unknownTakes();
   }
 
   /** Finds out by when each value must have been taken. */
-  abstract UnknownTakeMatcher matcher(ValueLifetimes lives);
+  abstract UnknownTakeMatcher matcher(ValueLifetimes lifetimes);
 
   /**
+   * Tries to find an order under the current assumptions.
+   *
    * @param withUnknown whether to include the values that only a take of unknown outcome can have
    *     removed
    */
-  abstract OrderAttempt attempt(ValueLifetimes lives, boolean withUnknown);
+  abstract OrderAttempt attempt(ValueLifetimes lifetimes, boolean withUnknown);
 
-  /** Whether it finds an order or a contradiction; otherwise the calls are left to the search. */
-  boolean decides() {
+  /**
+   * Whether the algorithm finds an order or a contradiction; otherwise the calls are left to the
+   * search.
+   */
+  boolean isConclusive() {
     int last = calls().events().length - 1;
     return unknownTakes.length == 0
         || contradiction(last).isPresent()
-        || explained(last).isPresent();
+        || findOrder(last).isPresent();
   }
 
   @Override
   public Calls calls() {
-    return all.calls();
+    return valueCalls.calls();
   }
 
   @Override
   public boolean observes() {
-    return all.observes();
+    return valueCalls.observes();
   }
 
   @Override
   public Forgettable forgettable(int rank) {
-    return all.forgettable(rank);
+    return valueCalls.forgettable(rank);
   }
 
   /**
@@ -62,22 +67,22 @@ abstract class PutAndTakeAlgorithm implements SpecializedAlgorithm {
    */
   @Override
   public int[] order(int last) {
-    return explained(last)
-        .or(() -> attempt(new ValueLifetimes(all, last).withLaterTakes(), false).order())
+    return findOrder(last)
+        .or(() -> attempt(new ValueLifetimes(valueCalls, last).addLaterTakes(), false).order())
         .orElseThrow(() -> new IllegalStateException("contradictory calls have no order"));
   }
 
   /** An order that explains the calls; empty if none was found. */
-  private Optional<int[]> explained(int last) {
-    ValueLifetimes lives = new ValueLifetimes(all, last).withLaterTakes();
+  private Optional<int[]> findOrder(int last) {
+    ValueLifetimes lifetimes = new ValueLifetimes(valueCalls, last).addLaterTakes();
     if (unknownTakes.length == 0) {
-      return attempt(lives, true).order();
+      return attempt(lifetimes, true).order();
     }
-    UnknownTakeMatcher unknown = matcher(lives);
-    for (int attempts = 0; attempts < ATTEMPTS_MAX && unknown.assume(); attempts++) {
-      OrderAttempt attempt = attempt(lives, true);
+    UnknownTakeMatcher matcher = matcher(lifetimes);
+    for (int attempts = 0; attempts < ATTEMPTS_MAX && matcher.tryAssign(); attempts++) {
+      OrderAttempt attempt = attempt(lifetimes, true);
       if (attempt.order().isPresent()
-          || !unknown.requireEarlier(attempt.blocking(), attempt.event())) {
+          || !matcher.requireEarlier(attempt.blocking(), attempt.deadline())) {
         return attempt.order();
       }
     }

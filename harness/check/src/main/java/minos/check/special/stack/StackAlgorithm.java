@@ -47,8 +47,8 @@ import minos.history.Operation;
  */
 public final class StackAlgorithm extends PutAndTakeAlgorithm {
 
-  private StackAlgorithm(DistinctValueCalls all) {
-    super(all);
+  private StackAlgorithm(DistinctValueCalls valueCalls) {
+    super(valueCalls);
   }
 
   /**
@@ -58,38 +58,39 @@ public final class StackAlgorithm extends PutAndTakeAlgorithm {
   public static Optional<SpecializedAlgorithm> of(Calls calls) {
     return DistinctValueCalls.of(calls, "push", "pop")
         .map(StackAlgorithm::new)
-        .filter(PutAndTakeAlgorithm::decides)
+        .filter(PutAndTakeAlgorithm::isConclusive)
         .map(algorithm -> algorithm);
   }
 
   @Override
   public Optional<Contradiction> contradiction(int last) {
-    ValueLifetimes lives = new ValueLifetimes(all, last).withLaterTakes();
-    if (lives.contradiction().isPresent()) {
-      return lives.contradiction();
+    ValueLifetimes lifetimes = new ValueLifetimes(valueCalls, last).addLaterTakes();
+    if (lifetimes.contradiction().isPresent()) {
+      return lifetimes.contradiction();
     }
-    StackNesting nesting = nesting(lives, false);
-    for (int pop : lives.emptyTakes()) {
+    StackNesting nesting = nesting(lifetimes, false);
+    for (int pop : lifetimes.emptyTakes()) {
       if (emptyAt(nesting, pop) >= calls().returned()[pop]) {
         int[] inside = nesting.covering(calls().invoked()[pop], calls().returned()[pop]);
-        return Optional.of(filled(lives, pop, inside));
+        return Optional.of(neverEmptyContradiction(lifetimes, pop, inside));
       }
     }
     if (!nesting.nest()) {
-      return Optional.of(poppedFromBelow(lives, nesting.contradiction()));
+      return Optional.of(poppedFromBelow(lifetimes, nesting.contradiction()));
     }
-    return unknownTakes.length == 0 ? Optional.empty() : matcher(lives).shortage();
+    return unknownTakes.length == 0 ? Optional.empty() : matcher(lifetimes).shortage();
   }
 
   /**
    * @param withUnknown whether to include values that no call is known to have popped, although a
    *     pop of unknown outcome may have taken them
    */
-  private StackNesting nesting(ValueLifetimes lives, boolean withUnknown) {
-    boolean isWhole = withUnknown || unknownTakes.length == 0;
+  private StackNesting nesting(ValueLifetimes lifetimes, boolean withUnknown) {
+    boolean includesAll = withUnknown || unknownTakes.length == 0;
     IntPredicate isNested =
-        value -> lives.isCertainlyInside(value) && (isWhole || lives.take(value) != NO_CALL);
-    return new StackNesting(lives, lives.values(isNested), all.put().length);
+        value ->
+            lifetimes.isCertainlyInside(value) && (includesAll || lifetimes.take(value) != NO_CALL);
+    return new StackNesting(lifetimes, lifetimes.values(isNested), valueCalls.put().length);
   }
 
   /**
@@ -97,72 +98,78 @@ public final class StackAlgorithm extends PutAndTakeAlgorithm {
    * after the value was pushed, and that returned a value below it or found the stack empty.
    */
   @Override
-  UnknownTakeMatcher matcher(ValueLifetimes lives) {
-    int[] deadlines = new int[all.put().length];
-    SuffixMinimum emptied = new SuffixMinimum(lives.end());
-    for (int pop : lives.emptyTakes()) {
+  UnknownTakeMatcher matcher(ValueLifetimes lifetimes) {
+    int[] deadlines = new int[valueCalls.put().length];
+    SuffixMinimum emptied = new SuffixMinimum(lifetimes.end());
+    for (int pop : lifetimes.emptyTakes()) {
       emptied.add(calls().invoked()[pop], calls().returned()[pop]);
     }
-    SuffixMinimum popped = new SuffixMinimum(lives.end());
-    int[] below = lives.values(value -> lives.takeEnded(value) != Calls.NEVER);
-    int[] byPush = Indices.sorted(below, lives::putEnded);
+    SuffixMinimum popped = new SuffixMinimum(lifetimes.end());
+    int[] below = lifetimes.values(value -> lifetimes.takeEnded(value) != Calls.NEVER);
+    int[] byPush = Indices.sorted(below, lifetimes::putEnded);
     int next = 0;
-    for (int value : Indices.sorted(lives.neverTaken(), lives::putBegan)) {
-      for (; next < byPush.length && lives.putEnded(byPush[next]) < lives.putBegan(value); next++) {
-        popped.add(lives.takeBegan(byPush[next]), lives.takeEnded(byPush[next]));
+    for (int value : Indices.sorted(lifetimes.neverTaken(), lifetimes::putBegan)) {
+      for (;
+          next < byPush.length && lifetimes.putEnded(byPush[next]) < lifetimes.putBegan(value);
+          next++) {
+        popped.add(lifetimes.takeBegan(byPush[next]), lifetimes.takeEnded(byPush[next]));
       }
-      int pushed = lives.putEnded(value);
-      deadlines[value] = Math.min(emptied.from(pushed), popped.from(pushed));
+      int pushed = lifetimes.putEnded(value);
+      deadlines[value] = Math.min(emptied.minimumFrom(pushed), popped.minimumFrom(pushed));
     }
-    return new UnknownTakeMatcher(lives, calls(), unknownTakes, deadlines);
+    return new UnknownTakeMatcher(lifetimes, calls(), unknownTakes, deadlines);
   }
 
   private int emptyAt(StackNesting nesting, int pop) {
     return nesting.firstEmpty(calls().invoked()[pop]);
   }
 
-  private Contradiction filled(ValueLifetimes lives, int pop, int[] inside) {
-    BitSet core = lives.calls(inside);
+  private Contradiction neverEmptyContradiction(ValueLifetimes lifetimes, int pop, int[] inside) {
+    BitSet core = lifetimes.calls(inside);
     List<Operation> others = calls().operations(core);
     core.set(pop);
     return new Contradiction(core, new Certificate.NeverEmpty(calls().operation(pop), others));
   }
 
-  private Contradiction poppedFromBelow(ValueLifetimes lives, int[] values) {
+  private Contradiction poppedFromBelow(ValueLifetimes lifetimes, int[] values) {
     List<Operation> pushes = new ArrayList<>();
     List<Operation> pops = new ArrayList<>();
     for (int value : values) {
-      pushes.add(calls().operation(lives.put(value)));
-      if (lives.take(value) != NO_CALL) {
-        pops.add(calls().operation(lives.take(value)));
+      pushes.add(calls().operation(lifetimes.put(value)));
+      if (lifetimes.take(value) != NO_CALL) {
+        pops.add(calls().operation(lifetimes.take(value)));
       }
     }
-    return new Contradiction(lives.calls(values), new Certificate.PoppedFromBelow(pushes, pops));
+    return new Contradiction(
+        lifetimes.calls(values), new Certificate.PoppedFromBelow(pushes, pops));
   }
 
   /**
+   * Tries to nest all values.
+   *
    * @param withUnknown as in {@link #nesting}
    */
   @Override
-  OrderAttempt attempt(ValueLifetimes lives, boolean withUnknown) {
-    StackNesting nesting = nesting(lives, withUnknown);
+  OrderAttempt attempt(ValueLifetimes lifetimes, boolean withUnknown) {
+    StackNesting nesting = nesting(lifetimes, withUnknown);
     CallOrderBuilder order = new CallOrderBuilder(2 * calls().size());
-    for (int pop : lives.emptyTakes()) {
+    for (int pop : lifetimes.emptyTakes()) {
       int moment = emptyAt(nesting, pop);
       int returned = calls().returned()[pop];
       if (moment >= returned) {
         return OrderAttempt.failed(nesting.covering(calls().invoked()[pop], returned), returned);
       }
-      order.empty(pop, moment);
+      order.addEmptyTake(pop, moment);
     }
     if (!nesting.nest()) {
       int[] values = nesting.contradiction();
-      return OrderAttempt.failed(values, lives.lastTaken(values));
+      return OrderAttempt.failed(values, lifetimes.lastTaken(values));
     }
     nesting.addTo(order);
-    for (int value : lives.values(lives::isCertain)) {
-      if (!lives.isCertainlyInside(value)) {
-        order.instant(lives.put(value), lives.take(value), lives.earliestTake(value));
+    for (int value : lifetimes.values(lifetimes::isCertain)) {
+      if (!lifetimes.isCertainlyInside(value)) {
+        order.addPutAndTake(
+            lifetimes.put(value), lifetimes.take(value), lifetimes.earliestTake(value));
       }
     }
     return new OrderAttempt(Optional.of(order.order()), new int[0], 0);

@@ -19,9 +19,9 @@ final class StackNesting {
    * The maximum length of the parts that are tried when a contradiction is shortened; trying all of
    * them would take too long.
    */
-  private static final int PART_MAX = 30;
+  private static final int SUBCHAIN_LENGTH_MAX = 30;
 
-  private final ValueLifetimes lives;
+  private final ValueLifetimes lifetimes;
 
   /** The values to nest, in the order in which their pushes returned. */
   private final int[] values;
@@ -30,9 +30,9 @@ final class StackNesting {
   private final BitSet nested = new BitSet();
 
   /** Values that are not nested yet although their push began before the current moment. */
-  private final int[] begun;
+  private final int[] candidates;
 
-  private int begunCount;
+  private int candidateCount;
 
   /** For each value, the moment at which it was pushed. */
   private final int[] pushedAt;
@@ -49,25 +49,27 @@ final class StackNesting {
    * The first and last moment of a period during which no value can have been at the bottom all the
    * time.
    */
-  private Optional<int[]> gap = Optional.empty();
+  private Optional<int[]> failedInterval = Optional.empty();
 
   /**
-   * @param values those that were certainly in the stack for some time
-   * @param all number of all values
+   * Prepares the nesting.
+   *
+   * @param values the values that were certainly in the stack for some time
+   * @param valueCount the total number of values
    */
-  StackNesting(ValueLifetimes lives, int[] values, int all) {
-    this.lives = lives;
-    this.values = Indices.sorted(values, lives::putEnded);
-    coverage = new CoverageTree(lives.inside(values));
-    begun = new int[values.length];
+  StackNesting(ValueLifetimes lifetimes, int[] values, int valueCount) {
+    this.lifetimes = lifetimes;
+    this.values = Indices.sorted(values, lifetimes::putEnded);
+    coverage = new CoverageTree(lifetimes.countsByMoment(values));
+    candidates = new int[values.length];
     order = new int[values.length];
-    pushedAt = new int[all];
-    poppedAt = new int[all];
+    pushedAt = new int[valueCount];
+    poppedAt = new int[valueCount];
   }
 
   /** The first moment at which the value may no longer be in the stack. */
-  private int gone(int value) {
-    return Math.min(lives.end(), lives.takeBegan(value));
+  private int earliestPop(int value) {
+    return Math.min(lifetimes.end(), lifetimes.takeBegan(value));
   }
 
   /** The first moment from a given one on at which the stack may be empty; before {@link #nest}. */
@@ -77,21 +79,21 @@ final class StackNesting {
 
   /** Nests all values; returns false if some cannot be nested. */
   boolean nest() {
-    int[] byBegin = Indices.sorted(values, lives::putBegan);
+    int[] byInvocation = Indices.sorted(values, lifetimes::putBegan);
     int next = 0;
     for (int first : values) {
       while (!nested.get(first)) {
-        int from = lives.putEnded(first);
+        int from = lifetimes.putEnded(first);
         int to = coverage.firstFree(from);
-        while (next < byBegin.length && lives.putBegan(byBegin[next]) < from) {
-          begun[begunCount++] = byBegin[next++];
+        while (next < byInvocation.length && lifetimes.putBegan(byInvocation[next]) < from) {
+          candidates[candidateCount++] = byInvocation[next++];
         }
         int bottom = takeBottom(to);
         if (bottom == NONE) {
-          gap = Optional.of(new int[] {from, to});
+          failedInterval = Optional.of(new int[] {from, to});
           return false;
         }
-        coverage.remove(lives.putEnded(bottom), gone(bottom));
+        coverage.remove(lifetimes.putEnded(bottom), earliestPop(bottom));
         nested.set(bottom);
         order[size++] = bottom;
         pushedAt[bottom] = from - 1;
@@ -107,18 +109,19 @@ final class StackNesting {
    */
   private int takeBottom(int to) {
     int best = NONE;
-    for (int i = 0; i < begunCount; i++) {
-      int value = begun[i];
-      boolean isPossible = lives.putEnded(value) < to && lives.takeEnded(value) > to;
-      if (isPossible && (best == NONE || lives.takeEnded(value) > lives.takeEnded(begun[best]))) {
+    for (int i = 0; i < candidateCount; i++) {
+      int value = candidates[i];
+      boolean isPossible = lifetimes.putEnded(value) < to && lifetimes.takeEnded(value) > to;
+      if (isPossible
+          && (best == NONE || lifetimes.takeEnded(value) > lifetimes.takeEnded(candidates[best]))) {
         best = i;
       }
     }
     if (best == NONE) {
       return NONE;
     }
-    int value = begun[best];
-    begun[best] = begun[--begunCount];
+    int value = candidates[best];
+    candidates[best] = candidates[--candidateCount];
     return value;
   }
 
@@ -127,14 +130,14 @@ final class StackNesting {
    * and none can have been at the bottom from the first push to the last pop.
    */
   int[] contradiction() {
-    int[] time = gap.orElseThrow();
-    int[] left = IntStream.of(values).filter(value -> !nested.get(value)).toArray();
-    int[] chain = lives.covering(left, time[0], time[1]);
-    for (int length = 2; length < Math.min(PART_MAX, chain.length); length++) {
+    int[] time = failedInterval.orElseThrow();
+    int[] unnested = IntStream.of(values).filter(value -> !nested.get(value)).toArray();
+    int[] chain = lifetimes.covering(unnested, time[0], time[1]);
+    for (int length = 2; length < Math.min(SUBCHAIN_LENGTH_MAX, chain.length); length++) {
       for (int first = 0; first + length <= chain.length; first++) {
-        int[] part = Arrays.copyOfRange(chain, first, first + length);
-        if (!hasBottom(part)) {
-          return part;
+        int[] subchain = Arrays.copyOfRange(chain, first, first + length);
+        if (!hasBottom(subchain)) {
+          return subchain;
         }
       }
     }
@@ -142,26 +145,26 @@ final class StackNesting {
   }
 
   private boolean hasBottom(int[] chain) {
-    int from = lives.putEnded(chain[0]);
-    int to = gone(chain[chain.length - 1]);
+    int from = lifetimes.putEnded(chain[0]);
+    int to = earliestPop(chain[chain.length - 1]);
     return IntStream.of(chain)
-        .anyMatch(value -> lives.putBegan(value) < from && lives.takeEnded(value) > to);
+        .anyMatch(value -> lifetimes.putBegan(value) < from && lifetimes.takeEnded(value) > to);
   }
 
   /** The fewest values such that, at each moment, one of them was certainly in the stack. */
   int[] covering(int from, int to) {
-    return lives.covering(values, from, to);
+    return lifetimes.covering(values, from, to);
   }
 
   /** Adds the pushes and pops to an order. */
   void addTo(CallOrderBuilder calls) {
     for (int i = size - 1; i >= 0; i--) {
-      if (poppedAt[order[i]] < lives.end()) {
-        calls.take(lives.take(order[i]), poppedAt[order[i]]);
+      if (poppedAt[order[i]] < lifetimes.end()) {
+        calls.addTake(lifetimes.take(order[i]), poppedAt[order[i]]);
       }
     }
     for (int i = 0; i < size; i++) {
-      calls.put(lives.put(order[i]), pushedAt[order[i]]);
+      calls.addPut(lifetimes.put(order[i]), pushedAt[order[i]]);
     }
   }
 }

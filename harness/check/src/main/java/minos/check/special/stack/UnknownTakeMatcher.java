@@ -18,7 +18,7 @@ import minos.history.Indices;
  * it gets an earlier call, and so on, until no earlier one is left.
  */
 final class UnknownTakeMatcher {
-  private final ValueLifetimes lives;
+  private final ValueLifetimes lifetimes;
   private final Calls calls;
 
   /** The calls of unknown outcome, in order of invocation. */
@@ -34,25 +34,27 @@ final class UnknownTakeMatcher {
   private final int[] deadlines;
 
   /**
+   * Sorts the unmatched values by deadline.
+   *
    * @param takes calls of unknown outcome, in order of invocation
    * @param deadlines for each value, the return of the first call that needed it to be gone; {@link
    *     Calls#NEVER} if there is none
    */
-  UnknownTakeMatcher(ValueLifetimes lives, Calls calls, int[] takes, int[] deadlines) {
-    this.lives = lives;
+  UnknownTakeMatcher(ValueLifetimes lifetimes, Calls calls, int[] takes, int[] deadlines) {
+    this.lifetimes = lifetimes;
     this.calls = calls;
     this.takes = takes;
     this.deadlines = deadlines;
-    values = Indices.sorted(lives.neverTaken(), value -> deadlines[value]);
+    values = Indices.sorted(lifetimes.neverTaken(), value -> deadlines[value]);
   }
 
   /** Assumes which call took which value; returns false if that is not possible. */
-  boolean assume() {
-    if (firstShort() < values.length) {
+  boolean tryAssign() {
+    if (firstUnmatchable() < values.length) {
       return false;
     }
     for (int i = 0; i < values.length; i++) {
-      lives.assume(values[i], i < takes.length ? takes[i] : ValueLifetimes.NONE);
+      lifetimes.assumeTaken(values[i], i < takes.length ? takes[i] : ValueLifetimes.NONE);
     }
     return true;
   }
@@ -61,28 +63,29 @@ final class UnknownTakeMatcher {
    * Requires one of these values to be taken earlier than assumed; returns false if all of them
    * were taken by calls of known outcome.
    *
-   * @param event at which it had to be gone
+   * @param event the event by which the value had to be gone
    */
   boolean requireEarlier(int[] blocking, int event) {
     int last = ValueLifetimes.NONE;
     for (int value : blocking) {
-      boolean isOpen = lives.takeEnded(value) == Calls.NEVER;
+      boolean isOpen = lifetimes.takeEnded(value) == Calls.NEVER;
       if (isOpen
-          && (last == ValueLifetimes.NONE || lives.takeBegan(value) > lives.takeBegan(last))) {
+          && (last == ValueLifetimes.NONE
+              || lifetimes.takeBegan(value) > lifetimes.takeBegan(last))) {
         last = value;
       }
     }
     if (last == ValueLifetimes.NONE) {
       return false;
     }
-    deadlines[last] = Math.min(event, lives.takeBegan(last) - 1);
+    deadlines[last] = Math.min(event, lifetimes.takeBegan(last) - 1);
     values = Indices.sorted(values, value -> deadlines[value]);
     return true;
   }
 
   /** Looks for values that had to be gone although too few calls can have taken them. */
   Optional<Contradiction> shortage() {
-    int first = firstShort();
+    int first = firstUnmatchable();
     return first < values.length ? Optional.of(shortage(first)) : Optional.empty();
   }
 
@@ -90,7 +93,7 @@ final class UnknownTakeMatcher {
    * Returns the index of the first value that no call can have taken in time; the number of values
    * if there is none.
    */
-  private int firstShort() {
+  private int firstUnmatchable() {
     for (int i = 0; i < values.length && deadlines[values[i]] != Calls.NEVER; i++) {
       if (i >= takes.length || calls.invoked()[takes[i]] > deadlines[values[i]]) {
         return i;
@@ -102,17 +105,17 @@ final class UnknownTakeMatcher {
   private Contradiction shortage(int last) {
     BitSet core = new BitSet();
     for (int i = 0; i <= last; i++) {
-      core.set(lives.put(values[i]));
-      core.or(lives.callsWith(needing(values[i])));
+      core.set(lifetimes.put(values[i]));
+      core.or(lifetimes.callsWith(deadlineCall(values[i])));
       if (i < last) {
         core.set(takes[i]);
       }
     }
-    return Contradiction.noOrder(calls, core, needing(values[last]));
+    return Contradiction.noOrder(calls, core, deadlineCall(values[last]));
   }
 
   /** Returns the call whose result proves that the value had been taken out. */
-  private int needing(int value) {
+  private int deadlineCall(int value) {
     return calls.events()[deadlines[value]] >> 1;
   }
 }

@@ -39,21 +39,24 @@ import org.jspecify.annotations.Nullable;
  * cells are, and quotes do not turn an empty cell into a string.
  */
 public final class CsvHistoryReader {
-  private static final Set<String> TEXTS = Set.of("type", "f");
+  private static final Set<String> STRING_COLUMNS = Set.of("type", "f");
 
-  private final HistoryAssembler columns = new HistoryAssembler();
+  private final HistoryAssembler assembler = new HistoryAssembler();
   private final OperationHistoryBuilder records = new OperationHistoryBuilder();
   private final InvalidInputHandler problems;
   private final CsvRowReader rows;
   private final EventFieldsParser events;
   private final OperationRecordParser operations;
 
-  /** The names of the columns, in lower case if they are usual; empty if a column has none. */
+  /**
+   * The names of the columns: standard names in lower case, and an empty string for an unnamed
+   * column.
+   */
   private final List<String> names = new ArrayList<>();
 
   private final FieldNames fieldNames;
-  private final Set<String> respelt = new HashSet<>();
-  private FastCsvParser plain;
+  private final Set<String> warnedColumns = new HashSet<>();
+  private FastCsvParser fastParser;
   private List<Cell> header = List.of();
   private long headerLine;
   private boolean quotesAll;
@@ -65,57 +68,58 @@ public final class CsvHistoryReader {
     this.problems = problems;
     this.fieldNames = fields;
     this.rows = new CsvRowReader(new TextInput(in, problems.file()), separator);
-    this.events = new EventFieldsParser(fields, columns.numbering());
+    this.events = new EventFieldsParser(fields, assembler.numbering());
     this.operations = new OperationRecordParser(fields, records);
-    this.plain = new FastCsvParser(columns, List.of());
+    this.fastParser = new FastCsvParser(assembler, List.of());
   }
 
   public static HistoryAssembler load(
       InputStream in, CsvHeader header, InvalidInputHandler problems, FieldNames fields)
       throws IOException, MalformedHistoryException {
     CsvHistoryReader history = new CsvHistoryReader(in, header.separator(), problems, fields);
-    for (int row = 0; row < header.rows(); row++) {
+    for (int row = 0; row < header.rowsAbove(); row++) {
       history.rows.skipLine();
     }
     history.readHeader(fields);
     for (boolean more = true; more; ) {
-      more = history.readOne();
+      more = history.readRow();
     }
     if (history.hasOperations) {
       history.operations.finish(problems);
-      return history.records.columns();
+      return history.records.build();
     }
     history.events.finish(problems);
-    history.columns.noteKeys(history.names.contains("key"));
-    return history.columns;
+    history.assembler.noteKeys(history.names.contains("key"));
+    return history.assembler;
   }
 
   private void readHeader(FieldNames fields) throws IOException, MalformedHistoryException {
     header = rows.next();
     headerLine = rows.line();
     quotesAll = header.stream().allMatch(Cell::quoted);
-    Set<String> before = new HashSet<>();
+    Set<String> seenNames = new HashSet<>();
     for (Cell cell : header) {
       String name = name(cell.text().strip());
-      String usual = name.toLowerCase(Locale.ROOT);
-      boolean isUsual = CsvSyntax.COLUMNS.contains(usual) && !fields.theirs().containsValue(name);
-      names.add(isUsual ? usual : name);
-      if (!name.isEmpty() && !before.add(names.getLast())) {
+      String lowerCase = name.toLowerCase(Locale.ROOT);
+      boolean isStandard =
+          CsvSyntax.COLUMNS.contains(lowerCase) && !fields.customNames().containsValue(name);
+      names.add(isStandard ? lowerCase : name);
+      if (!name.isEmpty() && !seenNames.add(names.getLast())) {
         throw new MalformedHistoryException(
             problems.file(), headerLine, cell.column(), "column " + name + " occurs twice");
       }
     }
     hasOperations = fields.hasCallTimes(names);
-    plain = new FastCsvParser(columns, fields.theirs().isEmpty() ? names : List.of());
+    fastParser = new FastCsvParser(assembler, fields.customNames().isEmpty() ? names : List.of());
   }
 
-  private boolean readOne() throws IOException, MalformedHistoryException {
+  private boolean readRow() throws IOException, MalformedHistoryException {
     List<Cell> row;
     try {
       row = rows.next();
     } catch (MalformedHistoryException e) {
-      if (hasEvents && rows.isCutShort()) {
-        problems.cutShort(rows.line());
+      if (hasEvents && rows.isTruncated()) {
+        problems.warnTruncated(rows.line());
         return false;
       }
       problems.report(e, MissingEventKind.UNREADABLE);
@@ -130,7 +134,7 @@ public final class CsvHistoryReader {
     }
     if (row.size() != names.size()) {
       if (rows.isAtEnd() && row.size() < names.size() && hasEvents) {
-        problems.cutShort(rows.line());
+        problems.warnTruncated(rows.line());
         return true;
       }
       problems.report(
@@ -141,22 +145,22 @@ public final class CsvHistoryReader {
       return true;
     }
     try {
-      switch (plain.parse(row)) {
+      switch (fastParser.parse(row)) {
         case ADDED -> {}
-        case OUT_OF_PLACE -> problems.reportOutOfOrder(rows.line(), 1, columns);
+        case OUT_OF_PLACE -> problems.reportOutOfOrder(rows.line(), 1, assembler);
         case NOT_PLAIN -> add(row);
       }
       if (hasEvents && rows.isAtEnd() && !row.getLast().quoted()) {
-        problems.mayBeCutShort(rows.line());
+        problems.warnPossiblyTruncated(rows.line());
       }
       hasEvents = true;
     } catch (FieldMalformed e) {
-      int place = names.indexOf(e.field);
-      if (hasEvents && rows.isAtEnd() && place == row.size() - 1) {
-        problems.cutShort(rows.line());
+      int index = names.indexOf(e.field);
+      if (hasEvents && rows.isAtEnd() && index == row.size() - 1) {
+        problems.warnTruncated(rows.line());
         return true;
       }
-      long column = place < 0 ? 1 : row.get(place).column();
+      long column = index < 0 ? 1 : row.get(index).column();
       problems.report(rows.line(), column, String.valueOf(e.getMessage()), omission(row));
     } catch (IllegalArgumentException e) {
       problems.report(rows.line(), 1, String.valueOf(e.getMessage()), omission(row));
@@ -173,14 +177,14 @@ public final class CsvHistoryReader {
 
   private void add(List<Cell> row) throws MalformedHistoryException {
     Map<String, @Nullable Object> fields = new LinkedHashMap<>();
-    for (int place = 0; place < row.size(); place++) {
-      String name = names.get(place);
-      Cell cell = row.get(place);
-      Object value = TEXTS.contains(name) ? text(cell) : value(cell, name);
-      warnIfRespelt(name, cell.text(), value);
+    for (int index = 0; index < row.size(); index++) {
+      String name = names.get(index);
+      Cell cell = row.get(index);
+      Object value = STRING_COLUMNS.contains(name) ? text(cell) : value(cell, name);
+      warnIfNumberReformatted(name, cell.text(), value);
       if (name.isEmpty() && value != null) {
         throw new MalformedHistoryException(
-            problems.file(), headerLine, header.get(place).column(), "a column has no name");
+            problems.file(), headerLine, header.get(index).column(), "a column has no name");
       }
       if (value != null || CsvSyntax.COLUMNS.contains(name)) {
         fields.put(name, value);
@@ -190,18 +194,20 @@ public final class CsvHistoryReader {
       operations.add(fields);
       return;
     }
-    problems.addOrReport(rows.line(), 1, events.op(fields), columns);
+    problems.addOrReport(rows.line(), 1, events.op(fields), assembler);
   }
 
-  /** A table cannot tell the text 1.10 from the number 1.1, which would be the same key. */
-  private void warnIfRespelt(String column, String text, @Nullable Object value) {
+  /**
+   * CSV cannot distinguish the string 1.10 from the number 1.1, so both would become the same key.
+   */
+  private void warnIfNumberReformatted(String column, String text, @Nullable Object value) {
     boolean isTime =
-        List.of("call", "return").contains(fieldNames.timeOf(column))
-            || column.equals(fieldNames.theirs().getOrDefault("time", "time"));
+        List.of("call", "return").contains(fieldNames.operationFieldOf(column))
+            || column.equals(fieldNames.customNames().getOrDefault("time", "time"));
     if (value instanceof Number
         && !isTime
         && !value.toString().equals(text)
-        && respelt.add(column)) {
+        && warnedColumns.add(column)) {
       problems.warn(
           "column %s has %s, which is read as the number %s; write a text in three pairs of quotes, such as \"\"\"%2$s\"\"\""
               .formatted(column, text, value));
@@ -244,7 +250,7 @@ public final class CsvHistoryReader {
     if (CsvSyntax.isWholeNumber(text)) {
       return text.length() < 19 ? (Object) Long.parseLong(text) : new BigInteger(text);
     }
-    if (CsvSyntax.isTruth(text)) {
+    if (CsvSyntax.isSpreadsheetBoolean(text)) {
       return text.equals("TRUE");
     }
     if (CsvSyntax.isRounded(text)) {
@@ -253,14 +259,15 @@ public final class CsvHistoryReader {
           "column %s is %s, a number that a spreadsheet has rounded; export it as text"
               .formatted(name, text));
     }
-    if (!CsvSyntax.isJson(text)) {
+    if (!CsvSyntax.looksLikeJson(text)) {
       return text.equals("nil") ? null : text;
     }
     try {
       return JsonOpParser.value(text);
     } catch (JsonProcessingException e) {
-      if (InputLimits.exceeded(e).isPresent()) {
-        throw new FieldMalformed(name, "column %s has %s".formatted(name, JsonOpParser.problem(e)));
+      if (InputLimits.exceededMessage(e).isPresent()) {
+        throw new FieldMalformed(
+            name, "column %s has %s".formatted(name, JsonOpParser.describeError(e)));
       }
       throw new FieldMalformed(
           name,

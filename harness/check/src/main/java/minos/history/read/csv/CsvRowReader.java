@@ -48,7 +48,7 @@ final class CsvRowReader {
     List<Cell> row = new ArrayList<>();
     do {
       row.add(cell());
-    } while (isSeparated());
+    } while (consumeSeparator());
     return row;
   }
 
@@ -61,46 +61,46 @@ final class CsvRowReader {
    * Whether the file ends on the line on which the last row began, so that this row may be
    * truncated.
    */
-  boolean isCutShort() throws IOException {
+  boolean isTruncated() throws IOException {
     return in.peek() == TextInput.END && in.line() == line;
   }
 
   void skipLine() throws IOException {
-    int c = in.take();
+    int c = in.read();
     while (c != '\n' && c != TextInput.END) {
-      c = in.take();
+      c = in.read();
     }
   }
 
   /** Skips a separator or the end of the line; returns whether it was a separator. */
-  private boolean isSeparated() throws IOException, MalformedHistoryException {
+  private boolean consumeSeparator() throws IOException, MalformedHistoryException {
     if (in.peek() == '\r' && in.peekSecond() == '\n') {
-      in.take();
+      in.read();
     }
     int c = in.peek();
     if (c != separator && c != '\n' && c != TextInput.END) {
       throw in.malformed("text after a closing quote, expected the end of the cell");
     }
     isAtEnd = c == TextInput.END;
-    return in.take() == separator;
+    return in.read() == separator;
   }
 
   private Cell cell() throws IOException, MalformedHistoryException {
     long column = in.column();
     in.beginToken();
     while (in.peek() == ' ') {
-      in.take();
+      in.read();
     }
     boolean quoted = in.peek() == '"';
     if (quoted) {
-      in.take();
+      in.read();
       quoted();
       while (in.peek() == ' ') {
-        in.take();
+        in.read();
       }
     } else {
       for (int c = in.peek(); c != separator && c != '\n' && c != TextInput.END; c = in.peek()) {
-        in.keep(in.take(), "a cell");
+        in.appendToToken(in.read(), "a cell");
       }
       in.stripToken();
     }
@@ -109,7 +109,7 @@ final class CsvRowReader {
 
   private void quoted() throws IOException, MalformedHistoryException {
     while (true) {
-      int c = in.take();
+      int c = in.read();
       if (c == TextInput.END) {
         throw in.malformed("the file ends within quotes");
       }
@@ -117,9 +117,9 @@ final class CsvRowReader {
         if (in.peek() != '"') {
           return;
         }
-        in.take();
+        in.read();
       }
-      in.keep(c, "a cell");
+      in.appendToToken(c, "a cell");
     }
   }
 }

@@ -17,46 +17,50 @@ final class FastCsvParser {
   private static final int DIGITS_MAX = 18;
   private static final int NONE = -1;
 
-  private final HistoryAssembler columns;
+  private final HistoryAssembler assembler;
 
-  /** Where each of the {@link CsvSyntax#COLUMNS} stands. */
-  private final int[] places;
+  /** The index in a row of each of the {@link CsvSyntax#COLUMNS}. */
+  private final int[] columnIndices;
 
-  private final boolean isUsual;
+  private final boolean hasStandardColumns;
 
-  /**
-   * @param names of the columns
-   */
-  FastCsvParser(HistoryAssembler columns, List<String> names) {
-    this.columns = columns;
-    this.places = CsvSyntax.COLUMNS.stream().mapToInt(names::indexOf).toArray();
-    this.isUsual =
+  /** Creates a parser for rows with the given column names. */
+  FastCsvParser(HistoryAssembler assembler, List<String> names) {
+    this.assembler = assembler;
+    this.columnIndices = CsvSyntax.COLUMNS.stream().mapToInt(names::indexOf).toArray();
+    this.hasStandardColumns =
         CsvSyntax.COLUMNS.containsAll(names) && names.containsAll(List.of("process", "type", "f"));
   }
 
   Outcome parse(List<Cell> row) {
-    if (!isUsual) {
+    if (!hasStandardColumns) {
       return Outcome.NOT_PLAIN;
     }
-    long index = places[0] == NONE ? columns.numbering().nextIndex() : natural(row.get(places[0]));
-    long time = places[1] == NONE ? columns.numbering().nextTime() : natural(row.get(places[1]));
-    long process = natural(row.get(places[2]));
-    Op.Type type = type(row.get(places[3]).text());
-    int f = value(row.get(places[4]));
-    int key = places[5] == NONE ? Values.NIL : value(row.get(places[5]));
-    int value = places[6] == NONE ? Values.NIL : value(row.get(places[6]));
+    long index =
+        columnIndices[0] == NONE
+            ? assembler.numbering().nextIndex()
+            : natural(row.get(columnIndices[0]));
+    long time =
+        columnIndices[1] == NONE
+            ? assembler.numbering().nextTime()
+            : natural(row.get(columnIndices[1]));
+    long process = natural(row.get(columnIndices[2]));
+    Op.Type type = type(row.get(columnIndices[3]).text());
+    int f = value(row.get(columnIndices[4]));
+    int key = columnIndices[5] == NONE ? Values.NIL : value(row.get(columnIndices[5]));
+    int value = columnIndices[6] == NONE ? Values.NIL : value(row.get(columnIndices[6]));
     boolean isPlain =
         Math.min(index, Math.min(time, process)) >= 0
             && process <= Integer.MAX_VALUE
             && f != Values.NIL
-            && columns.values().get(Math.max(f, 0)) instanceof String
+            && assembler.values().get(Math.max(f, 0)) instanceof String
             && Math.min(f, Math.min(key, value)) >= 0;
     if (!isPlain || type == null) {
       return Outcome.NOT_PLAIN;
     }
-    return columns.add(
+    return assembler.add(
         index,
-        columns.numbering().orderedTimeFrom(time),
+        assembler.numbering().orderedTimeFrom(time),
         (int) process,
         type,
         f,
@@ -102,7 +106,7 @@ final class FastCsvParser {
     }
     long number = natural(cell);
     return number >= 0
-        ? columns.values().ofNumber(number)
-        : CsvSyntax.readsAsOtherValue(text) ? NONE : columns.values().of(text);
+        ? assembler.values().ofNumber(number)
+        : CsvSyntax.readsAsOtherValue(text) ? NONE : assembler.values().of(text);
   }
 }

@@ -33,15 +33,15 @@ public final class EdnHistoryReader {
    * An unfinished event at the end of a file counts as truncated only if it has fewer characters
    * than this.
    */
-  private static final int CUT_SHORT_MAX = 1000;
+  private static final int TRUNCATED_CHARS_MAX = 1000;
 
   private final TextInput in;
   private final EdnReader edn;
   private final InvalidInputHandler problems;
   private final FieldNames names;
-  private final HistoryAssembler columns = new HistoryAssembler();
-  private final EdnValueConverter values = new EdnValueConverter(columns.values());
-  private final FastEdnParser plain = new FastEdnParser(columns, values);
+  private final HistoryAssembler assembler = new HistoryAssembler();
+  private final EdnValueConverter values = new EdnValueConverter(assembler.values());
+  private final FastEdnParser fastParser = new FastEdnParser(assembler, values);
 
   /** Whether transactions have no name, as in the examples of Elle. */
   private boolean hasNamelessTransactions;
@@ -54,7 +54,9 @@ public final class EdnHistoryReader {
   }
 
   /**
-   * @param notes receives what was converted, in words
+   * Reads a whole history.
+   *
+   * @param notes receives a description of each conversion
    */
   public static HistoryAssembler load(
       InputStream in, InvalidInputHandler problems, FieldNames names, List<String> notes)
@@ -62,52 +64,56 @@ public final class EdnHistoryReader {
     EdnHistoryReader history = new EdnHistoryReader(in, problems, names);
     history.readAll();
     history.values.addNote(notes);
-    return history.columns;
+    return history.assembler;
   }
 
   private void readAll() throws IOException, MalformedHistoryException {
-    char close = edn.enter();
+    char close = edn.tryOpenSequence();
     if (close == 0) {
-      while (more()) {
-        readOne();
+      while (skipToNextForm()) {
+        readOp();
       }
       return;
     }
-    while (!isLeft(close)) {
-      readOne();
+    while (!tryCloseVector(close)) {
+      readOp();
     }
-    if (more()) {
+    if (skipToNextForm()) {
       problems.report(
           in.malformed("the file continues after the vector of operations"),
           MissingEventKind.UNREADABLE);
     }
   }
 
-  /** Whether the vector ends; if the file ends first, that is an error. */
-  private boolean isLeft(char close) throws IOException, MalformedHistoryException {
-    if (!more()) {
-      problems.endsEarly(in.malformed("the file ends, expected " + close), !columns.isEmpty());
+  /**
+   * Consumes the closing bracket if it is next, and returns whether the vector has ended. Reports
+   * an error if the file ends first.
+   */
+  private boolean tryCloseVector(char close) throws IOException, MalformedHistoryException {
+    if (!skipToNextForm()) {
+      problems.reportEarlyEnd(
+          in.malformed("the file ends, expected " + close), !assembler.isEmpty());
       return true;
     }
-    return edn.leave(close);
+    return edn.tryClose(close);
   }
 
-  private void readOne() throws IOException, MalformedHistoryException {
+  private void readOp() throws IOException, MalformedHistoryException {
     long line = in.line();
     long column = in.column();
-    Outcome outcome = names.theirs().isEmpty() ? plain.parse(in) : Outcome.NOT_PLAIN;
+    Outcome outcome = names.customNames().isEmpty() ? fastParser.parse(in) : Outcome.NOT_PLAIN;
     switch (outcome) {
-      case ADDED -> columns.noteKeys(plain.hasKey());
-      case OUT_OF_PLACE -> problems.reportOutOfOrder(line, column, columns);
+      case ADDED -> assembler.noteKeys(fastParser.hasKey());
+      case OUT_OF_PLACE -> problems.reportOutOfOrder(line, column, assembler);
       case NOT_PLAIN -> {
         Object form;
         try {
           form = edn.form();
         } catch (MalformedHistoryException e) {
-          if (isLastCutShort(line, column)) {
-            problems.cutShort(line);
+          if (isLastTruncated(line, column)) {
+            problems.warnTruncated(line);
           } else {
-            goOnAfter(e);
+            recoverFrom(e);
           }
           return;
         }
@@ -120,26 +126,26 @@ public final class EdnHistoryReader {
    * Whether the file ends within an event because its writer was killed. A missing quote or bracket
    * also leads to the end, but from farther away.
    */
-  private boolean isLastCutShort(long line, long column) throws IOException {
+  private boolean isLastTruncated(long line, long column) throws IOException {
     return in.peek() == TextInput.END
-        && !columns.isEmpty()
+        && !assembler.isEmpty()
         && in.line() == line
-        && in.column() - column < CUT_SHORT_MAX;
+        && in.column() - column < TRUNCATED_CHARS_MAX;
   }
 
-  private void goOnAfter(MalformedHistoryException malformed)
+  private void recoverFrom(MalformedHistoryException malformed)
       throws IOException, MalformedHistoryException {
     problems.report(malformed, MissingEventKind.UNREADABLE);
-    edn.surface();
+    edn.resetDepth();
     in.skipToLikelyForm();
   }
 
-  private boolean more() throws IOException, MalformedHistoryException {
+  private boolean skipToNextForm() throws IOException, MalformedHistoryException {
     while (true) {
       try {
-        return edn.more();
+        return edn.skipToNextForm();
       } catch (MalformedHistoryException e) {
-        goOnAfter(e);
+        recoverFrom(e);
       }
     }
   }
@@ -151,7 +157,7 @@ public final class EdnHistoryReader {
         throw new IllegalArgumentException(
             "expected an operation, such as {:process 0, :type :invoke, :f :read, :value nil}");
       }
-      problems.addOrReport(line, column, op(withUsualNames(map)), columns);
+      problems.addOrReport(line, column, op(withStandardNames(map)), assembler);
     } catch (EdnValueConverter.NoSuchValue e) {
       problems.report(e.form.line(), e.form.column(), e.form.problem(), omission(form));
     } catch (IllegalArgumentException e) {
@@ -159,18 +165,18 @@ public final class EdnHistoryReader {
     }
   }
 
-  private Map<?, ?> withUsualNames(Map<?, ?> map) {
-    if (names.theirs().isEmpty()) {
+  private Map<?, ?> withStandardNames(Map<?, ?> map) {
+    if (names.customNames().isEmpty()) {
       return map;
     }
-    Map<Object, @Nullable Object> usual = new LinkedHashMap<>(map);
+    Map<Object, @Nullable Object> renamed = new LinkedHashMap<>(map);
     for (String part : CsvSyntax.COLUMNS) {
-      String theirs = names.theirs().get(part);
-      if (theirs != null && map.containsKey(new Word(theirs))) {
-        usual.put(new Word(part), usual.remove(new Word(theirs)));
+      String customName = names.customNames().get(part);
+      if (customName != null && map.containsKey(new Word(customName))) {
+        renamed.put(new Word(part), renamed.remove(new Word(customName)));
       }
     }
-    return usual;
+    return renamed;
   }
 
   private static MissingEventKind omission(@Nullable Object form) {
@@ -191,29 +197,33 @@ public final class EdnHistoryReader {
     Map<String, Object> extra = new TreeMap<>();
     map.forEach((key, value) -> {
       String name = key instanceof Word word ? word.name() : String.valueOf(key);
-      Object plain = CsvSyntax.COLUMNS.contains(name) ? null : values.loose(value);
-      if (plain != null) {
-        extra.put(name, plain);
+      Object converted = CsvSyntax.COLUMNS.contains(name) ? null : values.convertLeniently(value);
+      if (converted != null) {
+        extra.put(name, converted);
       }
     });
     Word key = new Word("key");
-    columns.noteKeys(map.containsKey(key));
+    assembler.noteKeys(map.containsKey(key));
     Object value = map.get(new Word("value"));
-    Object plain = exact && !isExcuse(type, value) ? values.exact(value) : values.loose(value);
+    Object converted =
+        exact && !isErrorObject(type, value)
+            ? values.convertStrictly(value)
+            : values.convertLeniently(value);
     return new Op(
         index(map.get(new Word("index"))),
-        columns.numbering().timeFrom(time(map.get(new Word("time")))),
+        assembler.numbering().timeFrom(time(map.get(new Word("time")))),
         process,
         type,
-        f(map, plain),
-        exact ? values.exact(map.get(key)) : values.loose(map.get(key)),
-        plain,
+        f(map, converted),
+        exact ? values.convertStrictly(map.get(key)) : values.convertLeniently(map.get(key)),
+        converted,
         extra);
   }
 
   /** Whether an operation without a result has an object instead, such as an exception. */
-  private static boolean isExcuse(Op.Type type, @Nullable Object value) {
-    return value instanceof EdnReader.NoValue && (type == Op.Type.FAIL || type == Op.Type.INFO);
+  private static boolean isErrorObject(Op.Type type, @Nullable Object value) {
+    return value instanceof EdnReader.UnsupportedForm
+        && (type == Op.Type.FAIL || type == Op.Type.INFO);
   }
 
   /** The name of the operation; transactions need none. */
@@ -235,11 +245,11 @@ public final class EdnHistoryReader {
   }
 
   private long index(@Nullable Object value) {
-    return isNone(value) ? columns.numbering().nextIndex() : natural("index", value);
+    return isNone(value) ? assembler.numbering().nextIndex() : natural("index", value);
   }
 
   private static long time(@Nullable Object value) {
-    return isNone(value) ? EventNumbering.UNTOLD : natural("time", value);
+    return isNone(value) ? EventNumbering.NO_TIME : natural("time", value);
   }
 
   /** Knossos and jepsen.history write -1 for an index or a time that is missing. */

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * Reads EDN (extensible data notation) value by value; evaluates nothing.
  *
  * <p>A form becomes null, Boolean, Long, BigInteger, Double, String, {@link Word}, List (also for a
- * set) or Map. Tags are ignored. Forms without such a value become {@link NoValue}: ratios,
+ * set) or Map. Tags are ignored. Forms without such a value become {@link UnsupportedForm}: ratios,
  * infinite numbers, decimals ({@code 1.5M}) that are no exact Double, and objects that Clojure can
  * print but not read. Histories have them in fields that no checker needs.
  */
@@ -37,7 +37,7 @@ public final class EdnReader {
    *
    * @param problem what is wrong with it, for a message
    */
-  public record NoValue(String text, long line, long column, String problem) {
+  public record UnsupportedForm(String text, long line, long column, String problem) {
     @Override
     public String toString() {
       return text;
@@ -50,49 +50,49 @@ public final class EdnReader {
   }
 
   /** Skips to the next value or closing bracket; returns false at the end. */
-  public boolean more() throws IOException, MalformedHistoryException {
-    return next() != END;
+  public boolean skipToNextForm() throws IOException, MalformedHistoryException {
+    return skipAndPeek() != END;
   }
 
   /**
    * Reads the opening bracket of a list or vector, if it comes next, and returns the matching
    * closing one.
    */
-  char enter() throws IOException, MalformedHistoryException {
-    int first = next();
+  char tryOpenSequence() throws IOException, MalformedHistoryException {
+    int first = skipAndPeek();
     if (first != '[' && first != '(') {
       return 0;
     }
-    in.take();
+    in.read();
     return first == '[' ? ']' : ')';
   }
 
   /** Reads the closing bracket, if it comes next. */
-  boolean leave(char close) throws IOException, MalformedHistoryException {
-    int first = next();
+  boolean tryClose(char close) throws IOException, MalformedHistoryException {
+    int first = skipAndPeek();
     if (first == END) {
       throw in.malformed("the file ends, expected " + close);
     }
     if (first == close) {
-      in.take();
+      in.read();
       return true;
     }
     return false;
   }
 
   /** Resets the nesting depth of brackets, after an error. */
-  void surface() {
+  void resetDepth() {
     depth = 0;
   }
 
   public @Nullable Object form() throws IOException, MalformedHistoryException {
-    int first = next();
+    int first = skipAndPeek();
     return switch (first) {
       case '[' -> sequence(']');
       case '(' -> sequence(')');
       case '{' -> map();
       case '"' -> tokens.string();
-      case '#' -> dispatched();
+      case '#' -> dispatchForm();
       case END -> throw in.malformed("the file ends, expected a value");
       case ']', ')', '}' -> throw in.malformed("found " + (char) first + ", expected a value");
       default -> atom();
@@ -101,10 +101,10 @@ public final class EdnReader {
 
   private List<@Nullable Object> sequence(char close)
       throws IOException, MalformedHistoryException {
-    deeper();
-    in.take();
+    increaseDepth();
+    in.read();
     List<@Nullable Object> list = new ArrayList<>();
-    while (!leave(close)) {
+    while (!tryClose(close)) {
       list.add(form());
     }
     depth--;
@@ -112,18 +112,18 @@ public final class EdnReader {
   }
 
   private Map<Object, @Nullable Object> map() throws IOException, MalformedHistoryException {
-    deeper();
-    in.take();
+    increaseDepth();
+    in.read();
     Map<Object, @Nullable Object> map = new LinkedHashMap<>();
-    while (!leave('}')) {
+    while (!tryClose('}')) {
       Object key = form();
       if (key == null) {
-        key = new Word("nil"); // a store may answer with it, as with an account that has no id
+        key = new Word("nil"); // a store may return nil as a key, such as an account id
       }
       if (map.containsKey(key)) {
         throw in.malformed("key " + text(key) + " occurs twice");
       }
-      if (next() == '}') {
+      if (skipAndPeek() == '}') {
         throw in.malformed("key " + text(key) + " has no value");
       }
       map.put(key, form());
@@ -136,31 +136,32 @@ public final class EdnReader {
     return key instanceof Word word ? ":" + word.name() : key.toString();
   }
 
-  private void deeper() throws MalformedHistoryException {
+  private void increaseDepth() throws MalformedHistoryException {
     if (++depth > DEPTH_MAX) {
       throw in.limitExceeded("more than " + DEPTH_MAX + " nested brackets");
     }
   }
 
   /** Reads a set, a tag with its form, or an object that Clojure prints and cannot read. */
-  private @Nullable Object dispatched() throws IOException, MalformedHistoryException {
+  private @Nullable Object dispatchForm() throws IOException, MalformedHistoryException {
     long line = in.line();
     long column = in.column();
-    in.take();
+    in.read();
     if (in.peek() == '{') {
       return sequence('}');
     }
     if (in.peek() == '<') {
-      return new NoValue("#" + tokens.angled(), line, column, "an object that cannot be read");
+      return new UnsupportedForm(
+          "#" + tokens.angleBracketed(), line, column, "an object that cannot be read");
     }
     if (in.peek() == '#') {
       String word = "#" + tokens.word();
-      return new NoValue(word, line, column, word + " is no valid number");
+      return new UnsupportedForm(word, line, column, word + " is no valid number");
     }
     if (!Character.isLetter(in.peek())) {
       throw in.malformed("found # without a tag or set, expected a value");
     }
-    deeper();
+    increaseDepth();
     boolean isObject = tokens.word().equals("object");
     Object tagged = form();
     depth--;
@@ -168,7 +169,7 @@ public final class EdnReader {
     return isObject
             && tagged instanceof List<?> parts
             && parts.size() == 3
-            && parts.get(1) instanceof NoValue address
+            && parts.get(1) instanceof UnsupportedForm address
         ? Arrays.asList(parts.getFirst(), address.text(), parts.getLast())
         : tagged;
   }
@@ -177,7 +178,7 @@ public final class EdnReader {
     long beginLine = in.line();
     long beginColumn = in.column();
     if (in.peek() == '\\') {
-      in.take();
+      in.read();
       return character(tokens.word());
     }
     String text = tokens.word();
@@ -193,7 +194,7 @@ public final class EdnReader {
       try {
         return number(text);
       } catch (NumberFormatException e) {
-        return new NoValue(
+        return new UnsupportedForm(
             text, beginLine, beginColumn, TextExcerpt.of(text) + " is no valid number");
       }
     }
@@ -260,27 +261,27 @@ public final class EdnReader {
   }
 
   /** Skips blanks, comments, metadata and discarded forms, and returns the next character. */
-  private int next() throws IOException, MalformedHistoryException {
+  private int skipAndPeek() throws IOException, MalformedHistoryException {
     while (true) {
       int c = in.peek();
       if (c == ';') {
         while (in.peek() != '\n' && in.peek() != END) {
-          in.take();
+          in.read();
         }
       } else if (c == '#' && in.peekSecond() == '_') {
-        in.take();
-        in.take();
-        deeper();
+        in.read();
+        in.read();
+        increaseDepth();
         form();
         depth--;
       } else if (c == '^') {
-        in.take();
-        deeper();
+        in.read();
+        increaseDepth();
         form();
         depth--;
       } else if (c != END && EdnTokenizer.isBlank(c)) {
-        in.take();
-      } else if (!in.skipsByteOrderMark()) {
+        in.read();
+      } else if (!in.skipByteOrderMark()) {
         return c;
       }
     }

@@ -4,10 +4,7 @@ import java.io.IOException;
 import minos.history.format.MalformedHistoryException;
 import minos.history.read.text.TextInput;
 
-/**
- * Splits EDN into words and strings for {@link EdnReader}. It knows where each begins and ends, and
- * not what it means: that is for {@link EdnReader}.
- */
+/** Splits EDN into words and strings, which {@link EdnReader} interprets. */
 record EdnTokenizer(TextInput in) {
   private static final String TOKEN = "a word or text";
   private static final int END = TextInput.END;
@@ -20,44 +17,44 @@ record EdnTokenizer(TextInput in) {
   String word() throws IOException, MalformedHistoryException {
     in.beginToken();
     for (int c = in.peek(); c != END && !isBlank(c) && "()[]{}\";".indexOf(c) < 0; c = in.peek()) {
-      in.keep(in.take(), TOKEN);
+      in.appendToToken(in.read(), TOKEN);
     }
     return in.token();
   }
 
   /** Reads up to the closing angle bracket, or to the end of the line. */
-  String angled() throws IOException, MalformedHistoryException {
+  String angleBracketed() throws IOException, MalformedHistoryException {
     in.beginToken();
     int open = 0;
     do {
-      int c = in.take();
+      int c = in.read();
       open += c == '<' ? 1 : c == '>' ? -1 : 0;
-      in.keep(c, TOKEN);
+      in.appendToToken(c, TOKEN);
     } while (open > 0 && in.peek() != '\n' && in.peek() != END);
     return in.token();
   }
 
   /** Reads a quoted string. */
   String string() throws IOException, MalformedHistoryException {
-    in.take();
+    in.read();
     in.beginToken();
-    StringBuilder before = new StringBuilder();
-    for (int c = in.take(); c != '"'; c = in.take()) {
+    StringBuilder decoded = new StringBuilder();
+    for (int c = in.read(); c != '"'; c = in.read()) {
       if (c == END) {
         throw in.malformed("the file ends within a string");
       }
       if (c == '\\') {
-        before.append(in.token()).append(escaped());
+        decoded.append(in.token()).append(escaped());
         in.beginToken();
       } else {
-        in.keep(c, TOKEN);
+        in.appendToToken(c, TOKEN);
       }
     }
-    return before.isEmpty() ? in.token() : before.append(in.token()).toString();
+    return decoded.isEmpty() ? in.token() : decoded.append(in.token()).toString();
   }
 
   private char escaped() throws IOException, MalformedHistoryException {
-    int c = in.take();
+    int c = in.read();
     return switch (c) {
       case 'n' -> '\n';
       case 't' -> '\t';
@@ -68,7 +65,7 @@ record EdnTokenizer(TextInput in) {
       case 'u' -> {
         int code = 0;
         for (int i = 0; i < 4; i++) {
-          int digit = Character.digit(in.take(), 16);
+          int digit = Character.digit(in.read(), 16);
           if (digit < 0) {
             throw in.malformed("expected four hexadecimal digits after \\u");
           }

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import minos.history.Values;
-import minos.history.read.edn.EdnReader.NoValue;
+import minos.history.read.edn.EdnReader.UnsupportedForm;
 import minos.history.read.edn.EdnReader.Word;
 import org.jspecify.annotations.Nullable;
 
@@ -17,19 +17,19 @@ import org.jspecify.annotations.Nullable;
 public final class EdnValueConverter {
   private final Values values;
 
-  /** The numbers of the texts that were keywords, and of those that were strings. */
+  /** The numbers of the values that occurred as keywords, and of those that occurred as strings. */
   private final BitSet keywords = new BitSet();
 
   private final BitSet strings = new BitSet();
 
   /** The number of keywords that were converted to strings. */
-  long words;
+  long keywordCount;
 
   /** Thrown if an element of EDN has no corresponding value in a history. */
   static final class NoSuchValue extends IllegalArgumentException {
-    final transient NoValue form;
+    final transient UnsupportedForm form;
 
-    NoSuchValue(NoValue form) {
+    NoSuchValue(UnsupportedForm form) {
       super(form.problem());
       this.form = form;
     }
@@ -41,15 +41,18 @@ public final class EdnValueConverter {
 
   /** Adds a note on the keywords that were converted, if there were any. */
   public void addNote(List<String> notes) {
-    if (words > 0) {
-      notes.add("%,d keywords in values were read as strings".formatted(words));
+    if (keywordCount > 0) {
+      notes.add("%,d keywords in values were read as strings".formatted(keywordCount));
     }
   }
 
-  /** Records whether the text with this number is a keyword; false if it also was the other. */
-  boolean isUnambiguous(int text, boolean word) {
-    (word ? keywords : strings).set(text);
-    return !(word ? strings : keywords).get(text);
+  /**
+   * Records whether a value occurred as a keyword or as a string; returns false if it has now
+   * occurred as both.
+   */
+  boolean recordOccurrence(int valueId, boolean isKeyword) {
+    (isKeyword ? keywords : strings).set(valueId);
+    return !(isKeyword ? strings : keywords).get(valueId);
   }
 
   /**
@@ -58,20 +61,20 @@ public final class EdnValueConverter {
    * @throws IllegalArgumentException if different values would become equal, or if there is no such
    *     value
    */
-  public @Nullable Object exact(@Nullable Object form) {
-    return plain(form, true);
+  public @Nullable Object convertStrictly(@Nullable Object form) {
+    return convert(form, true);
   }
 
   /** Converts a value that checkers do not need; if that is impossible, returns its text. */
-  public @Nullable Object loose(@Nullable Object form) {
-    return plain(form, false);
+  public @Nullable Object convertLeniently(@Nullable Object form) {
+    return convert(form, false);
   }
 
-  private @Nullable Object plain(@Nullable Object form, boolean exact) {
+  private @Nullable Object convert(@Nullable Object form, boolean exact) {
     return switch (form) {
-      case Word word -> text(word.name(), true, exact);
-      case String text -> text(text, false, exact);
-      case NoValue none -> {
+      case Word word -> convertString(word.name(), true, exact);
+      case String text -> convertString(text, false, exact);
+      case UnsupportedForm none -> {
         if (exact) {
           throw new NoSuchValue(none);
         }
@@ -79,29 +82,29 @@ public final class EdnValueConverter {
       }
       case List<?> list -> {
         List<@Nullable Object> copy = new ArrayList<>(list.size());
-        list.forEach(element -> copy.add(plain(element, exact)));
+        list.forEach(element -> copy.add(convert(element, exact)));
         yield copy;
       }
-      case Map<?, ?> map -> plainMap(map, exact);
+      case Map<?, ?> map -> convertMap(map, exact);
       case null, default -> form;
     };
   }
 
-  private Map<String, @Nullable Object> plainMap(Map<?, ?> map, boolean exact) {
+  private Map<String, @Nullable Object> convertMap(Map<?, ?> map, boolean exact) {
     Map<String, @Nullable Object> copy = new TreeMap<>();
     map.forEach((key, value) -> {
-      String name = String.valueOf(plain(key, exact));
+      String name = String.valueOf(convert(key, exact));
       if (copy.containsKey(name) && exact) {
         throw new IllegalArgumentException("key " + name + " occurs twice in a map");
       }
-      copy.put(name, plain(value, exact));
+      copy.put(name, convert(value, exact));
     });
     return copy;
   }
 
-  private String text(String text, boolean word, boolean exact) {
-    words += word ? 1 : 0;
-    if (exact && !isUnambiguous(values.of(text), word)) {
+  private String convertString(String text, boolean isKeyword, boolean exact) {
+    keywordCount += isKeyword ? 1 : 0;
+    if (exact && !recordOccurrence(values.of(text), isKeyword)) {
       throw new IllegalArgumentException(
           ":%s and \"%s\" would become the same value; use only keywords or only strings"
               .formatted(text, text));

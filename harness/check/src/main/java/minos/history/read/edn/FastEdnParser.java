@@ -15,92 +15,100 @@ import minos.history.read.text.TextInput;
  */
 final class FastEdnParser {
 
-  private final HistoryAssembler columns;
-  private final FastScanner map;
+  private final HistoryAssembler assembler;
+  private final FastScanner scanner;
   private final FastEdnValues values;
 
-  private int present;
+  private int seenFields;
 
-  FastEdnParser(HistoryAssembler columns, EdnValueConverter converter) {
-    this.columns = columns;
-    this.map = new FastScanner(columns.values());
-    this.values = new FastEdnValues(columns.values(), converter, map, false);
+  FastEdnParser(HistoryAssembler assembler, EdnValueConverter converter) {
+    this.assembler = assembler;
+    this.scanner = new FastScanner(assembler.values());
+    this.values = new FastEdnValues(assembler.values(), converter, scanner, false);
   }
 
   /** Whether the last op has a key. */
   boolean hasKey() {
-    return (present & FastScanner.KEY) != 0;
+    return (seenFields & FastScanner.KEY) != 0;
   }
 
   /** Parses an op; if it has another form, reads nothing. */
   Outcome parse(TextInput in) throws IOException {
-    in.show(map);
-    Outcome outcome = values.end(fields());
+    in.exposeBufferTo(scanner);
+    Outcome outcome = values.finishOp(fields());
     if (outcome != Outcome.NOT_PLAIN) {
-      in.takeUpTo(map.at);
+      in.advanceTo(scanner.at);
     }
 
     return outcome;
   }
 
   private Outcome fields() {
-    long index = columns.numbering().nextIndex();
-    long time = EventNumbering.UNTOLD;
+    long index = assembler.numbering().nextIndex();
+    long time = EventNumbering.NO_TIME;
     long process = 0;
     Op.Type type = Op.Type.INVOKE;
     int f = Values.NIL;
     int key = Values.NIL;
     int value = Values.NIL;
-    present = 0;
-    map.take('{');
-    values.blanks();
-    while (map.plain && !map.is('}')) {
+    seenFields = 0;
+    scanner.expect('{');
+    values.skipBlanks();
+    while (scanner.plain && !scanner.nextIs('}')) {
       int field = field();
-      map.plain &= (present & field) == 0;
-      present |= field;
+      scanner.plain &= (seenFields & field) == 0;
+      seenFields |= field;
       switch (field) {
-        case FastScanner.INDEX -> index = isNone() ? columns.numbering().nextIndex() : whole();
-        case FastScanner.TIME -> time = isNone() ? EventNumbering.UNTOLD : whole();
-        case FastScanner.PROCESS -> process = whole();
+        case FastScanner.INDEX ->
+            index = trySkipMinusOne() ? assembler.numbering().nextIndex() : readNatural();
+        case FastScanner.TIME -> time = trySkipMinusOne() ? EventNumbering.NO_TIME : readNatural();
+        case FastScanner.PROCESS -> process = readNatural();
         case FastScanner.TYPE -> type = values.type();
         case FastScanner.F -> f = values.word();
         case FastScanner.KEY -> key = values.value();
         case FastScanner.VALUE -> value = values.value();
-        default -> map.plain = false;
+        default -> scanner.plain = false;
       }
-      values.blanks();
+      values.skipBlanks();
     }
-    map.take('}');
-    if (!map.plain
-        || (present & FastScanner.REQUIRED) != FastScanner.REQUIRED
+    scanner.expect('}');
+    if (!scanner.plain
+        || (seenFields & FastScanner.REQUIRED) != FastScanner.REQUIRED
         || process > Integer.MAX_VALUE) {
       return Outcome.NOT_PLAIN;
     }
-    return columns.add(
-        index, columns.numbering().timeFrom(time), (int) process, type, f, key, value, Values.NIL);
+    return assembler.add(
+        index,
+        assembler.numbering().timeFrom(time),
+        (int) process,
+        type,
+        f,
+        key,
+        value,
+        Values.NIL);
   }
 
   /** Reads a key and the blanks after it; returns its bit, or 0 if it is unknown. */
   private int field() {
-    map.take(':');
-    int field = map.fieldName();
-    map.plain &= map.at < map.end && FastEdnValues.isBlank(map.bytes[map.at]);
-    values.blanks();
+    scanner.expect(':');
+    int field = scanner.fieldName();
+    scanner.plain &= scanner.at < scanner.end && FastEdnValues.isBlank(scanner.bytes[scanner.at]);
+    values.skipBlanks();
     return field;
   }
 
   /** Reads -1 if it is next, which Jepsen writes for a missing index or time. */
-  private boolean isNone() {
-    boolean none = map.taken("-1");
+  private boolean trySkipMinusOne() {
+    boolean none = scanner.tryConsume("-1");
     if (none) {
-      values.ends();
+      values.requireDelimiter();
     }
     return none;
   }
 
-  private long whole() {
-    long number = map.natural();
-    values.ends();
+  private long readNatural() {
+    long number = scanner.readUnsigned();
+    values.requireDelimiter();
     return number;
   }
 }

@@ -18,7 +18,7 @@ public final class FastEdnValues {
   private final boolean isLine;
 
   /** The number of keywords in the values of the current op. */
-  private long words;
+  private long keywordCount;
 
   public FastEdnValues(Values values, EdnValueConverter converter, FastScanner in, boolean isLine) {
     this.values = values;
@@ -27,7 +27,7 @@ public final class FastEdnValues {
     this.isLine = isLine;
   }
 
-  public void blanks() {
+  public void skipBlanks() {
     while (in.at < in.end && isBlank(in.bytes[in.at])) {
       in.at++;
     }
@@ -38,7 +38,7 @@ public final class FastEdnValues {
   }
 
   /** Requires a delimiter after a number or word. */
-  public void ends() {
+  public void requireDelimiter() {
     in.plain &=
         in.at < in.end
             ? isBlank(in.bytes[in.at]) || in.bytes[in.at] == '}' || in.bytes[in.at] == ']'
@@ -46,32 +46,32 @@ public final class FastEdnValues {
   }
 
   /** Ends an op; counts its keywords, unless a slower parser has to read it again. */
-  public Outcome end(Outcome outcome) {
-    converter.words += outcome == Outcome.NOT_PLAIN ? 0 : words;
-    words = 0;
+  public Outcome finishOp(Outcome outcome) {
+    converter.keywordCount += outcome == Outcome.NOT_PLAIN ? 0 : keywordCount;
+    keywordCount = 0;
     return outcome;
   }
 
   public Op.Type type() {
-    in.take(':');
+    in.expect(':');
     Op.Type type = in.type();
-    ends();
+    requireDelimiter();
     return type;
   }
 
   /** Reads a keyword. */
   public int word() {
-    in.take(':');
-    int begin = in.at;
-    while (in.at < in.end && isOfWord(in.bytes[in.at])) {
+    in.expect(':');
+    int start = in.at;
+    while (in.at < in.end && isKeywordChar(in.bytes[in.at])) {
       in.at++;
     }
-    in.plain &= in.at > begin;
-    ends();
-    return in.text(begin, in.at - begin);
+    in.plain &= in.at > start;
+    requireDelimiter();
+    return in.internString(start, in.at - start);
   }
 
-  private static boolean isOfWord(byte c) {
+  private static boolean isKeywordChar(byte c) {
     return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || (c >= '0' && c <= '9') || c == '-';
   }
 
@@ -92,43 +92,46 @@ public final class FastEdnValues {
       case '"' -> string();
       case '[' -> list(depth);
       case ':' -> keyword(depth);
-      case 'n' -> ended(in.literal("nil", Values.NIL));
-      case 't' -> ended(in.literal("true", values.of(true)));
-      case 'f' -> ended(in.literal("false", values.of(false)));
-      default -> ended(in.number());
+      case 'n' -> delimited(in.literal("nil", Values.NIL));
+      case 't' -> delimited(in.literal("true", values.of(true)));
+      case 'f' -> delimited(in.literal("false", values.of(false)));
+      default -> delimited(in.number());
     };
   }
 
-  private int ended(int value) {
-    ends();
+  private int delimited(int value) {
+    requireDelimiter();
     return value;
   }
 
   private int string() {
     int text = in.string();
-    in.plain &= text >= 0 && converter.isUnambiguous(text, false);
+    in.plain &= text >= 0 && converter.recordOccurrence(text, false);
     return text;
   }
 
-  /** Reads a keyword within a list; alone, it may be the error of an operation. */
+  /**
+   * Reads a keyword within a list. A top-level keyword is left to the slow parser, since it may be
+   * an operation's error.
+   */
   private int keyword(int depth) {
     in.plain &= depth < FastScanner.DEPTH_MAX;
     int text = word();
-    in.plain &= text >= 0 && converter.isUnambiguous(text, true);
-    words++;
+    in.plain &= text >= 0 && converter.recordOccurrence(text, true);
+    keywordCount++;
     return text;
   }
 
   private int list(int depth) {
     in.plain &= depth > 0;
-    in.take('[');
-    blanks();
-    int begin = in.beginList();
-    while (in.plain && !in.is(']')) {
+    in.expect('[');
+    skipBlanks();
+    int start = in.beginList();
+    while (in.plain && !in.nextIs(']')) {
       in.add(value(depth - 1));
-      blanks();
+      skipBlanks();
     }
-    in.take(']');
-    return in.endList(begin);
+    in.expect(']');
+    return in.endList(start);
   }
 }

@@ -15,37 +15,37 @@ final class EarlyCompletions {
   private EarlyCompletions() {}
 
   /** Adds the operations to a history that has no others; all of them count as concurrent. */
-  static void addTo(HistoryAssembler columns, List<Op> all) {
-    int[] processes = processes(all);
+  static void addTo(HistoryAssembler assembler, List<Op> completions) {
+    int[] processes = processes(completions);
     for (int i = 0; i < processes.length; i++) {
-      add(columns, all.get(i), processes[i], Op.Type.INVOKE);
+      add(assembler, completions.get(i), processes[i], Op.Type.INVOKE);
     }
     for (int i = 0; i < processes.length; i++) {
-      add(columns, all.get(i), processes[i], all.get(i).type());
+      add(assembler, completions.get(i), processes[i], completions.get(i).type());
     }
   }
 
   /** A process for each operation, since one process has only one operation at a time. */
-  private static int[] processes(List<Op> all) {
-    int[] processes = new int[all.size()];
+  private static int[] processes(List<Op> completions) {
+    int[] processes = new int[completions.size()];
     Set<Integer> used = new HashSet<>();
     Map<Integer, Integer> last = new HashMap<>();
-    all.forEach(event -> used.add(event.process()));
+    completions.forEach(event -> used.add(event.process()));
     for (int i = 0; i < processes.length; i++) {
-      int by = all.get(i).process();
-      int next = last.getOrDefault(by, by);
-      while (last.containsKey(by) && !used.add(next)) {
+      int recordedProcess = completions.get(i).process();
+      int next = last.getOrDefault(recordedProcess, recordedProcess);
+      while (last.containsKey(recordedProcess) && !used.add(next)) {
         next = HistoryAssembler.nextProcess(next);
       }
-      last.put(by, next);
+      last.put(recordedProcess, next);
       processes[i] = next;
     }
     return processes;
   }
 
-  private static void add(HistoryAssembler columns, Op event, int process, Op.Type type) {
-    EventNumbering numbering = columns.numbering();
-    columns.addInOrder(
+  private static void add(HistoryAssembler assembler, Op event, int process, Op.Type type) {
+    EventNumbering numbering = assembler.numbering();
+    assembler.addInOrder(
         new Op(
             numbering.nextIndex(),
             numbering.nextTime(),

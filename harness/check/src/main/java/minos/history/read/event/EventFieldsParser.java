@@ -20,7 +20,7 @@ public final class EventFieldsParser {
   private static final int COMBINATIONS_MAX = 1000;
 
   /** The bound below which a double represents every whole number exactly. */
-  private static final double WHOLE_MAX = 1L << 53;
+  private static final double EXACT_INTEGER_LIMIT = 1L << 53;
 
   private final FieldNames names;
   private final EventNumbering numbering;
@@ -32,13 +32,13 @@ public final class EventFieldsParser {
   public boolean hasKeys;
 
   public boolean hasValues;
-  private final Map<Set<String>, Map<String, String>> known = new HashMap<>();
+  private final Map<Set<String>, Map<String, String>> mappingCache = new HashMap<>();
   private final Map<String, Integer> processes = new HashMap<>();
 
   /** The parts of an event that were recognized by a similar field name, each with that name. */
-  private final Map<String, String> similar = new TreeMap<>();
+  private final Map<String, String> usedAliases = new TreeMap<>();
 
-  private boolean hasResults;
+  private boolean usedResultField;
 
   private boolean hasNamelessTransactions;
 
@@ -47,7 +47,9 @@ public final class EventFieldsParser {
     public final String field;
 
     /**
-     * @param field the recorder's name; empty if it is about the whole event
+     * Creates the exception.
+     *
+     * @param field the field's name in the file; empty if the problem concerns the whole event
      */
     public FieldMalformed(String field, String what) {
       super(what);
@@ -65,44 +67,47 @@ public final class EventFieldsParser {
    * possible meanings.
    */
   public void finish(InvalidInputHandler problems) throws MalformedHistoryException {
-    String value = similar.get("value");
+    String value = usedAliases.get("value");
     if (value != null && hasValues) {
-      problems.report(1, 1, twoValues(value), MissingEventKind.UNREADABLE);
+      problems.report(1, 1, ambiguousValueMessage(value), MissingEventKind.UNREADABLE);
     }
-    if (hasResults) {
+    if (usedResultField) {
       problems.warn(
           "some completions have no field \"value\"; the field \"result\" was used instead");
     }
-    if (!similar.isEmpty()) {
+    if (!usedAliases.isEmpty()) {
       StringBuilder text = new StringBuilder();
-      similar.forEach((part, name) ->
+      usedAliases.forEach((part, name) ->
           text.append(text.isEmpty() ? "" : ",").append(part).append('=').append(name));
       problems.warn("some fields have other names than usual; Minos assumed --fields " + text);
     }
   }
 
-  private static String twoValues(String other) {
+  private static String ambiguousValueMessage(String other) {
     return "some events have a field \"value\", others \"%s\"; choose one with --fields value=%s"
         .formatted(other, other);
   }
 
   /**
-   * @throws FieldMalformed if it is no event; says what was expected
+   * Converts the fields of one event to an op.
+   *
+   * @throws FieldMalformed if they are not a valid event; the message says what was expected
    */
   public Op op(Map<String, @Nullable Object> fields) {
-    boolean usual = names.areUsual(fields.keySet());
-    Map<String, String> parts = usual ? Map.of() : parts(fields.keySet());
-    Map<String, @Nullable Object> event = usual ? fields : new HashMap<>();
-    Map<String, String> fieldOf = usual ? Map.of() : new HashMap<>();
+    boolean isStandard = names.areStandard(fields.keySet());
+    Map<String, String> parts = isStandard ? Map.of() : parts(fields.keySet());
+    Map<String, @Nullable Object> event = isStandard ? fields : new HashMap<>();
+    Map<String, String> fieldOf = isStandard ? Map.of() : new HashMap<>();
     Map<String, Object> extra = Map.of();
     for (Map.Entry<String, @Nullable Object> field : fields.entrySet()) {
       String name = field.getKey();
-      String part = usual ? name : parts.get(name);
-      boolean isPart = usual ? FieldNames.isPart(name) : part != null && !event.containsKey(part);
+      String part = isStandard ? name : parts.get(name);
+      boolean isPart =
+          isStandard ? FieldNames.isEventField(name) : part != null && !event.containsKey(part);
       if (!isPart) {
         extra = extra.isEmpty() ? new TreeMap<>() : extra;
         put(extra, name, field.getValue());
-      } else if (!usual) {
+      } else if (!isStandard) {
         event.put(part, field.getValue());
         fieldOf.put(part, name);
       }
@@ -136,10 +141,10 @@ public final class EventFieldsParser {
   /** Rejects an event that has its value in a field with another name than the events before it. */
   private void requireNoOtherValue(Map<String, Object> extra) {
     for (Map.Entry<String, Object> field : extra.entrySet()) {
-      if (FieldNames.isSimilarToValue(field.getKey())
+      if (FieldNames.isValueAlias(field.getKey())
           && field.getValue() != null
-          && !names.theirs().containsKey("value")) {
-        throw new FieldMalformed(field.getKey(), twoValues(field.getKey()));
+          && !names.customNames().containsKey("value")) {
+        throw new FieldMalformed(field.getKey(), ambiguousValueMessage(field.getKey()));
       }
     }
   }
@@ -147,13 +152,13 @@ public final class EventFieldsParser {
   /** The value of a completion, which some recorders store beside that of the invocation. */
   private @Nullable Object result(Map<String, @Nullable Object> event, Map<String, Object> extra) {
     Object value = event.get("value");
-    boolean isMapped = names.theirs().containsKey(FieldNames.RESULT);
+    boolean isMapped = names.customNames().containsKey(FieldNames.RESULT);
     Object result = isMapped ? event.get(FieldNames.RESULT) : extra.get(FieldNames.RESULT);
     // A word such as "success" repeats the type of the event.
     if (result == null || (!isMapped && (value != null || names.type(result).isPresent()))) {
       return value;
     }
-    hasResults |= !isMapped;
+    usedResultField |= !isMapped;
     return result;
   }
 
@@ -163,25 +168,25 @@ public final class EventFieldsParser {
   }
 
   private Map<String, String> parts(Set<String> fields) {
-    Map<String, String> parts = known.get(fields);
+    Map<String, String> parts = mappingCache.get(fields);
     if (parts == null) {
       try {
-        parts = names.partsOf(fields);
+        parts = names.resolveFields(fields);
       } catch (IllegalArgumentException e) {
         throw new FieldMalformed("", String.valueOf(e.getMessage()));
       }
-      if (hasValues && !names.theirs().containsKey("value")) {
+      if (hasValues && !names.customNames().containsKey("value")) {
         parts
             .entrySet()
             .removeIf(found -> found.getValue().equals("value") && !found.getKey().equals("value"));
       }
       parts.forEach((name, part) -> {
-        if (!name.equals(part) && fields.contains(name) && !names.theirs().containsKey(part)) {
-          similar.put(part, name);
+        if (!name.equals(part) && fields.contains(name) && !names.customNames().containsKey(part)) {
+          usedAliases.put(part, name);
         }
       });
-      if (known.size() < COMBINATIONS_MAX) {
-        known.put(Set.copyOf(fields), parts);
+      if (mappingCache.size() < COMBINATIONS_MAX) {
+        mappingCache.put(Set.copyOf(fields), parts);
       }
     }
     return parts;
@@ -220,8 +225,11 @@ public final class EventFieldsParser {
           && ((Number) value).longValue() >= 0) {
         return ((Number) value).longValue();
       }
-      // Tables with an empty cell often have all whole numbers of the column as 1.0.
-      if (value instanceof Double number && number >= 0 && number < WHOLE_MAX && number % 1 == 0) {
+      // If a column has an empty cell, its integers are often written like 1.0.
+      if (value instanceof Double number
+          && number >= 0
+          && number < EXACT_INTEGER_LIMIT
+          && number % 1 == 0) {
         return number.longValue();
       }
       throw unexpected(part, "a non-negative integer");

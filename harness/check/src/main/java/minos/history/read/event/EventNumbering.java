@@ -5,19 +5,19 @@ import minos.history.Op;
 /** Assigns indices and times to events that have none, and corrects times that go back. */
 public final class EventNumbering {
   /** The number that stands for a missing time. */
-  public static final long UNTOLD = -1;
+  public static final long NO_TIME = -1;
 
   /**
    * How far times may go back without a warning: recorders read the clock a little before they
    * write an event, so another event may come in between.
    */
-  private static final long BACKWARDS_TOLERATED = 10_000_000;
+  private static final long BACKWARDS_TOLERANCE_NANOS = 10_000_000;
 
   private long lastIndex = -1;
   private long lastTime = -1;
 
-  /** The most by which a time was earlier than one before it. */
-  private long backwardsMax;
+  /** The largest backward jump in time so far. */
+  private long maxBackwardsNanos;
 
   /** Notes that the history has a further event. */
   public void advanceTo(long index, long time) {
@@ -44,25 +44,27 @@ public final class EventNumbering {
    * Returns the time for the next event: at least that of the last event, or one more than that if
    * the time is missing.
    *
-   * @param told time of the event, or {@link #UNTOLD}
+   * @param recordedTime time of the event, or {@link #NO_TIME}
    */
-  public long timeFrom(long told) {
-    if (told == UNTOLD) {
+  public long timeFrom(long recordedTime) {
+    if (recordedTime == NO_TIME) {
       return nextTime();
     }
-    backwardsMax = Math.max(backwardsMax, lastTime - told);
-    return Math.max(told, lastTime);
+    maxBackwardsNanos = Math.max(maxBackwardsNanos, lastTime - recordedTime);
+    return Math.max(recordedTime, lastTime);
   }
 
   /**
    * Like {@link #timeFrom}, but keeps a time that is much too early, so that its op is rejected.
    */
-  public long orderedTimeFrom(long told) {
-    return told < lastTime - BACKWARDS_TOLERATED ? told : timeFrom(told);
+  public long orderedTimeFrom(long recordedTime) {
+    return recordedTime < lastTime - BACKWARDS_TOLERANCE_NANOS
+        ? recordedTime
+        : timeFrom(recordedTime);
   }
 
-  /** How far times went back, in milliseconds; 0 if not more than usual. */
+  /** How far times went back, in milliseconds; 0 if within the tolerance. */
   public long backwardsMillis() {
-    return backwardsMax > BACKWARDS_TOLERATED ? backwardsMax / 1_000_000 : 0;
+    return maxBackwardsNanos > BACKWARDS_TOLERANCE_NANOS ? maxBackwardsNanos / 1_000_000 : 0;
   }
 }

@@ -13,9 +13,9 @@ import minos.history.read.text.FastScanner.Outcome;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Takes the events that a parser finds in a file. Unlike a {@link ColumnsBuilder}, it can go on
- * after an event that contradicts earlier ones; {@link InvalidInputHandler} decides whether it
- * does.
+ * Collects the events that a parser finds in a file. Unlike a {@link ColumnsBuilder}, it can
+ * continue after an event that contradicts earlier ones; {@link InvalidInputHandler} decides
+ * whether it does.
  */
 public final class HistoryAssembler {
   /**
@@ -31,10 +31,10 @@ public final class HistoryAssembler {
   private final Map<Integer, Integer> renamed = new HashMap<>();
 
   /** The completions before the first invocation; they are kept if no invocation follows. */
-  private final List<Op> early = new ArrayList<>();
+  private final List<Op> earlyCompletions = new ArrayList<>();
 
   /** The last rejected event; null if it was the nemesis's. */
-  private @Nullable Op refused;
+  private @Nullable Op rejected;
 
   private String objection = "";
 
@@ -62,7 +62,7 @@ public final class HistoryAssembler {
   }
 
   public boolean hasEarlyCompletions() {
-    return !early.isEmpty();
+    return !earlyCompletions.isEmpty();
   }
 
   /** Whether the file has a field for keys, so that no value is split into key and value. */
@@ -77,13 +77,13 @@ public final class HistoryAssembler {
 
   /** Adds an op; returns false if it violates a rule. */
   boolean add(Op op) {
-    Optional<String> wrong =
+    Optional<String> problem =
         op.isByNemesis()
             ? builder.add(op)
-            : afterEarlyCompletions(op.type()).or(() -> builder.add(underCurrentProcess(op)));
-    if (wrong.isPresent()) {
-      refused = op.isByNemesis() ? null : op;
-      objection = wrong.get();
+            : lateInvocationProblem(op.type()).or(() -> builder.add(underCurrentProcess(op)));
+    if (problem.isPresent()) {
+      rejected = op.isByNemesis() ? null : op;
+      objection = problem.get();
       return false;
     }
     numbering.advanceTo(op.index(), op.time());
@@ -93,29 +93,29 @@ public final class HistoryAssembler {
   /** Adds a client's op whose name, key, value and further fields are given by their numbers. */
   @SuppressWarnings("unchecked") // further fields are a map of names
   public Outcome add(
-      long index, long time, int by, Op.Type type, int name, int key, int value, int extra) {
-    Optional<String> wrong = afterEarlyCompletions(type);
-    if (wrong.isEmpty()) {
-      wrong = builder.add(index, time, current(by), type, name, key, value, extra);
+      long index, long time, int process, Op.Type type, int name, int key, int value, int extra) {
+    Optional<String> problem = lateInvocationProblem(type);
+    if (problem.isEmpty()) {
+      problem = builder.add(index, time, currentProcess(process), type, name, key, value, extra);
     }
-    if (wrong.isEmpty()) {
+    if (problem.isEmpty()) {
       numbering.advanceTo(index, time);
       return Outcome.ADDED;
     }
     Values values = values();
-    Map<String, Object> further =
+    Map<String, Object> extraFields =
         values.get(extra) instanceof Map<?, ?> fields ? (Map<String, Object>) fields : Map.of();
-    refused =
+    rejected =
         new Op(
             index,
             time,
-            by,
+            process,
             type,
             String.valueOf(values.get(name)),
             values.get(key),
             values.get(value),
-            further);
-    objection = wrong.get();
+            extraFields);
+    objection = problem.get();
     return Outcome.OUT_OF_PLACE;
   }
 
@@ -131,15 +131,15 @@ public final class HistoryAssembler {
     }
   }
 
-  private Optional<String> afterEarlyCompletions(Op.Type type) {
+  private Optional<String> lateInvocationProblem(Op.Type type) {
     return type == Op.Type.INVOKE && hasEarlyCompletions()
         ? Optional.of("is the first invocation, but completions precede it")
         : Optional.empty();
   }
 
   /** The last rejected event of a client. */
-  Optional<Op> refused() {
-    return Optional.ofNullable(refused);
+  Optional<Op> rejected() {
+    return Optional.ofNullable(rejected);
   }
 
   /**
@@ -147,12 +147,12 @@ public final class HistoryAssembler {
    * process invokes although its operation has no completion, the event gets a new process number,
    * as in Jepsen: the earlier operation then has an unknown outcome, and no operation is lost.
    */
-  MissingEventKind goOnAfterRefused() {
-    Op op = refused;
+  MissingEventKind recoverFromRejection() {
+    Op op = rejected;
     if (op == null || isRepeated(op)) {
       return MissingEventKind.NOTHING;
     }
-    boolean isOpen = builder.isBusy(current(op.process()));
+    boolean isOpen = builder.isBusy(currentProcess(op.process()));
     if (op.type() == Op.Type.INVOKE) {
       if (!numbering.isInOrder(op)) {
         return MissingEventKind.INVOCATION;
@@ -161,11 +161,11 @@ public final class HistoryAssembler {
       addInOrder(op);
       return isOpen ? MissingEventKind.MISSING_COMPLETION : MissingEventKind.NOTHING;
     }
-    boolean fits = builder.mayComplete(underCurrentProcess(op));
+    boolean matchesInvocation = builder.mayComplete(underCurrentProcess(op));
     if (isOpen) {
       rename(op.process());
     }
-    if (fits) {
+    if (matchesInvocation) {
       return MissingEventKind.of(op.type());
     }
     boolean neverHappened = op.type() == Op.Type.FAIL;
@@ -177,53 +177,55 @@ public final class HistoryAssembler {
   /**
    * Stores the rejected op if it is a completion and there was no invocation yet.
    *
-   * @return what the history lacks if it has invocations, too; empty if the event was not kept
+   * @return the event that counts as missing if invocations follow after all; empty if the op was
+   *     not kept
    */
   Optional<MissingEventKind> keepEarlyCompletion() {
-    if (builder.columns().size() > 0 || refused == null || refused.type() == Op.Type.INVOKE) {
+    if (builder.columns().size() > 0 || rejected == null || rejected.type() == Op.Type.INVOKE) {
       return Optional.empty();
     }
-    early.add(refused);
+    earlyCompletions.add(rejected);
     return Optional.of(
-        refused.type() == Op.Type.FAIL ? MissingEventKind.NOTHING : MissingEventKind.ORPHAN);
+        rejected.type() == Op.Type.FAIL ? MissingEventKind.NOTHING : MissingEventKind.ORPHAN);
   }
 
   /** Whether the rejected event is the first invocation, after completions. */
   boolean followsEarlyCompletions() {
-    return refused != null && hasEarlyCompletions();
+    return rejected != null && hasEarlyCompletions();
   }
 
   /** Adds the rejected invocation instead of its early completions; returns false if that fails. */
   boolean dropEarlyCompletions() {
-    early.clear();
-    return add(Objects.requireNonNull(refused));
+    earlyCompletions.clear();
+    return add(Objects.requireNonNull(rejected));
   }
 
-  /** Adds the operations of a file that has completions only; returns whether it is one. */
+  /** Adds the operations of a file that has only completions; returns whether there were any. */
   public boolean addEarlyCompletions() {
-    List<Op> all = List.copyOf(early);
-    early.clear();
+    List<Op> all = List.copyOf(earlyCompletions);
+    earlyCompletions.clear();
     EarlyCompletions.addTo(this, all);
     return !all.isEmpty();
   }
 
-  private int current(int by) {
-    return renamed.isEmpty() ? by : renamed.getOrDefault(by, by);
+  private int currentProcess(int process) {
+    return renamed.isEmpty() ? process : renamed.getOrDefault(process, process);
   }
 
   private Op underCurrentProcess(Op op) {
-    int by = current(op.process());
-    return by == op.process()
+    int process = currentProcess(op.process());
+    return process == op.process()
         ? op
-        : new Op(op.index(), op.time(), by, op.type(), op.f(), op.key(), op.value(), op.extra());
+        : new Op(
+            op.index(), op.time(), process, op.type(), op.f(), op.key(), op.value(), op.extra());
   }
 
-  private void rename(int by) {
-    int next = current(by);
+  private void rename(int process) {
+    int next = currentProcess(process);
     do {
       next = nextProcess(next);
     } while (!builder.reserveProcess(next));
-    renamed.put(by, next);
+    renamed.put(process, next);
   }
 
   /** Whether the history already has the same event under the same index. */
@@ -231,7 +233,7 @@ public final class HistoryAssembler {
     return builder
         .opAt(op.index())
         .filter(earlier ->
-            (earlier.process() == op.process() || earlier.process() == current(op.process()))
+            (earlier.process() == op.process() || earlier.process() == currentProcess(op.process()))
                 && earlier.type() == op.type()
                 && earlier.f().equals(op.f())
                 && Objects.equals(earlier.key(), op.key())

@@ -17,17 +17,17 @@ import minos.history.read.text.TextExcerpt;
  * that.
  */
 public final class InvalidInputHandler {
-  private static final int NAMED_MAX = 100;
+  private static final int SKIP_WARNINGS_MAX = 100;
 
   private final String file;
   private final boolean lenient;
   private final List<String> warnings = new ArrayList<>();
   private final Map<MissingEventKind, Long> omissions = new EnumMap<>(MissingEventKind.class);
-  private final Set<String> remarks = new HashSet<>();
+  private final Set<String> remarkNames = new HashSet<>();
   private long skipped;
 
   /** Completions before the first invocation, which are fine if there is no invocation at all. */
-  private final List<EarlyCompletion> early = new ArrayList<>();
+  private final List<EarlyCompletion> earlyCompletions = new ArrayList<>();
 
   private record EarlyCompletion(MalformedHistoryException malformed, MissingEventKind omission) {}
 
@@ -35,10 +35,12 @@ public final class InvalidInputHandler {
    * The number of skipped events that may have been completions; if a process then continues
    * without a completion, that is not reported again.
    */
-  private long unfinished;
+  private long skippedCompletions;
 
   /**
-   * @param file for messages
+   * Creates a handler for one file.
+   *
+   * @param file the file name to show in messages
    */
   public InvalidInputHandler(String file, boolean lenient) {
     this.file = file;
@@ -52,14 +54,14 @@ public final class InvalidInputHandler {
   /**
    * Reports input that is not an op.
    *
-   * @param line from 1
-   * @param column from 1
-   * @param omission what the history lacks without it
+   * @param line the line number, from 1
+   * @param column the column number, from 1
+   * @param omission what the history lacks if the input is skipped
    * @throws MalformedHistoryException unless reading is lenient
    */
-  public void report(long line, long column, String what, MissingEventKind omission)
+  public void report(long line, long column, String message, MissingEventKind omission)
       throws MalformedHistoryException {
-    report(new MalformedHistoryException(file, line, column, what), omission);
+    report(new MalformedHistoryException(file, line, column, message), omission);
   }
 
   /** Reports input that is not an op, with its position. */
@@ -69,87 +71,88 @@ public final class InvalidInputHandler {
       throw malformed;
     }
     omissions.merge(omission, 1L, Long::sum);
-    unfinished +=
+    skippedCompletions +=
         omission == MissingEventKind.COMPLETION || omission == MissingEventKind.UNREADABLE ? 1 : 0;
     skipped++;
-    if (skipped <= NAMED_MAX) {
-      String fate = omission == MissingEventKind.MISSING_COMPLETION ? "continued: " : "left out: ";
-      warnings.add(fate + malformed.getMessage());
+    if (skipped <= SKIP_WARNINGS_MAX) {
+      String prefix =
+          omission == MissingEventKind.MISSING_COMPLETION ? "continued: " : "left out: ";
+      warnings.add(prefix + malformed.getMessage());
     }
   }
 
   /** Adds an op to a history, or reports that it contradicts earlier ones. */
-  public void addOrReport(long line, long column, Op op, HistoryAssembler columns)
+  public void addOrReport(long line, long column, Op op, HistoryAssembler assembler)
       throws MalformedHistoryException {
-    if (!columns.add(op)) {
-      reportOutOfOrder(line, column, columns);
+    if (!assembler.add(op)) {
+      reportOutOfOrder(line, column, assembler);
     }
   }
 
   /**
-   * Reports an event that contradicts earlier ones.
+   * Reports an event that contradicts earlier events.
    *
-   * @param columns that rejected it
+   * @param assembler the assembler that rejected the event
    */
-  public void reportOutOfOrder(long line, long column, HistoryAssembler columns)
+  public void reportOutOfOrder(long line, long column, HistoryAssembler assembler)
       throws MalformedHistoryException {
-    if (isRemark(columns)) {
+    if (skipIfRemark(assembler)) {
       return;
     }
     MalformedHistoryException malformed =
-        new MalformedHistoryException(file, line, column, columns.objection());
-    Optional<MissingEventKind> kept = columns.keepEarlyCompletion();
+        new MalformedHistoryException(file, line, column, assembler.objection());
+    Optional<MissingEventKind> kept = assembler.keepEarlyCompletion();
     if (kept.isPresent()) {
-      early.add(new EarlyCompletion(malformed, kept.get()));
+      earlyCompletions.add(new EarlyCompletion(malformed, kept.get()));
       return;
     }
-    if (columns.followsEarlyCompletions()) {
-      List<EarlyCompletion> orphans = List.copyOf(early);
-      early.clear();
+    if (assembler.followsEarlyCompletions()) {
+      List<EarlyCompletion> orphans = List.copyOf(earlyCompletions);
+      earlyCompletions.clear();
       for (EarlyCompletion orphan : orphans) {
         report(orphan.malformed(), orphan.omission());
       }
-      if (!columns.dropEarlyCompletions()) {
-        reportOutOfOrder(line, column, columns);
+      if (!assembler.dropEarlyCompletions()) {
+        reportOutOfOrder(line, column, assembler);
       }
       return;
     }
     if (!lenient) {
       throw malformed;
     }
-    MissingEventKind omission = columns.goOnAfterRefused();
-    if (omission == MissingEventKind.MISSING_COMPLETION && unfinished > 0) {
-      unfinished--;
+    MissingEventKind omission = assembler.recoverFromRejection();
+    if (omission == MissingEventKind.MISSING_COMPLETION && skippedCompletions > 0) {
+      skippedCompletions--;
     } else {
       report(malformed, omission);
     }
   }
 
   /**
-   * Whether the rejected event is a remark of a client: an {@code info} without a value, under a
-   * name that no operation has. Warns of the first one of each name.
+   * Returns whether the rejected event is a client's remark, which is skipped: an {@code info}
+   * without a value, under a name that no operation has. Warns once for each name.
    */
-  private boolean isRemark(HistoryAssembler columns) {
-    Optional<String> found =
-        columns
-            .refused()
+  private boolean skipIfRemark(HistoryAssembler assembler) {
+    Optional<String> remarkName =
+        assembler
+            .rejected()
             .filter(op -> op.type() == Op.Type.INFO && op.value() == null)
             .map(Op::f)
             .filter(name ->
-                !FieldNames.OPERATIONS.contains(name) && !columns.builder().hasOperation(name));
-    if (found.isPresent() && remarks.add(found.get())) {
+                !FieldNames.OPERATIONS.contains(name) && !assembler.builder().hasOperation(name));
+    if (remarkName.isPresent() && remarkNames.add(remarkName.get())) {
       warn(
           "the info events of %s have no invocation and no value, so they were left out"
-              .formatted(TextExcerpt.of(found.get())));
+              .formatted(TextExcerpt.of(remarkName.get())));
     }
-    return found.isPresent();
+    return remarkName.isPresent();
   }
 
   /**
-   * Reports that the file ends too early; skips nothing. If it has events, its writer was probably
-   * killed, and that is only a warning.
+   * Reports that the file ends too early; skips nothing. If the file has events, its writer was
+   * probably killed, so this only adds a warning.
    */
-  public void endsEarly(MalformedHistoryException malformed, boolean hasEvents)
+  public void reportEarlyEnd(MalformedHistoryException malformed, boolean hasEvents)
       throws MalformedHistoryException {
     if (!lenient && !hasEvents) {
       throw malformed;
@@ -158,7 +161,7 @@ public final class InvalidInputHandler {
   }
 
   /** Adds a warning that the last line is truncated; such a line is always skipped. */
-  public void cutShort(long line) {
+  public void warnTruncated(long line) {
     warnings.add(file + ":" + line + ": the last line is truncated, so it was skipped");
   }
 
@@ -166,15 +169,15 @@ public final class InvalidInputHandler {
    * Adds a warning that the last line has no newline, in a format whose last value may then be
    * truncated without any sign of it.
    */
-  public void mayBeCutShort(long line) {
+  public void warnPossiblyTruncated(long line) {
     warnings.add(
         "%s:%d: the last line has no newline, so the file and its last value may be truncated"
             .formatted(file, line));
   }
 
   /** Adds a warning about something that may be a mistake. */
-  public void warn(String what) {
-    warnings.add(file + ": " + what);
+  public void warn(String message) {
+    warnings.add(file + ": " + message);
   }
 
   public long skipped() {
@@ -187,8 +190,8 @@ public final class InvalidInputHandler {
 
   public List<String> warnings() {
     List<String> all = new ArrayList<>(warnings);
-    if (skipped > NAMED_MAX) {
-      all.add("left out: %s: %,d more".formatted(file, skipped - NAMED_MAX));
+    if (skipped > SKIP_WARNINGS_MAX) {
+      all.add("left out: %s: %,d more".formatted(file, skipped - SKIP_WARNINGS_MAX));
     }
     return all;
   }

@@ -10,7 +10,7 @@ import java.util.stream.Collectors;
 /**
  * Counts of the events that a history lacks because malformed lines were skipped.
  *
- * @param counts only kinds that occur
+ * @param counts the count of each kind that occurs
  */
 public record MissingEventCounts(Map<MissingEventKind, Long> counts) {
   public static final MissingEventCounts NONE = new MissingEventCounts(Map.of());
@@ -36,7 +36,10 @@ public record MissingEventCounts(Map<MissingEventKind, Long> counts) {
     return counts.keySet().stream().anyMatch(MissingEventKind::hidesOperation);
   }
 
-  /** The counts for programs, by names such as {@code missing-completion}. */
+  /**
+   * Returns the counts for machine-readable output, keyed by labels such as {@code
+   * missing-completion}.
+   */
   public SortedMap<String, Long> byLabel() {
     SortedMap<String, Long> all = new TreeMap<>();
     counts.forEach(
@@ -45,10 +48,10 @@ public record MissingEventCounts(Map<MissingEventKind, Long> counts) {
   }
 
   /** Describes the important kinds for users: {@code 2 completions, 1 invocation}; may be empty. */
-  public String words() {
+  public String describe() {
     return Arrays.stream(MissingEventKind.values())
         .filter(kind -> kind != MissingEventKind.NOTHING && counts.containsKey(kind))
-        .map(kind -> kind.count(counts.getOrDefault(kind, 0L)))
+        .map(kind -> kind.formatCount(counts.getOrDefault(kind, 0L)))
         .collect(Collectors.joining(", "));
   }
 }

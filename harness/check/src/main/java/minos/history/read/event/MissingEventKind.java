@@ -7,7 +7,7 @@ import minos.history.Op;
 
 /** Kinds of events that a history lacks because a malformed line was skipped. */
 public enum MissingEventKind {
-  /** The history lacks nothing: the line was no event, a duplicate, or an info. */
+  /** The history lacks nothing: the line was a duplicate, an info, or not an event. */
   NOTHING("line without information", "lines without information"),
   /** The history lacks a completion, so the outcome of an operation is unknown. */
   COMPLETION("completion", "completions"),
@@ -26,17 +26,17 @@ public enum MissingEventKind {
   private static final Pattern PART_OF_EVENT =
       Pattern.compile("[{}]|(^|\\s):\\w|\"(index|time|process|type|f|key|value)\"");
 
-  private final String one;
-  private final String many;
+  private final String singular;
+  private final String plural;
 
-  MissingEventKind(String one, String many) {
-    this.one = one;
-    this.many = many;
+  MissingEventKind(String singular, String plural) {
+    this.singular = singular;
+    this.plural = plural;
   }
 
   /** Formats a number of omissions, such as {@code 2 completions}. */
-  String count(long number) {
-    return "%,d %s".formatted(number, number == 1 ? one : many);
+  String formatCount(long number) {
+    return "%,d %s".formatted(number, number == 1 ? singular : plural);
   }
 
   /** Whether a missing operation may explain the results of others. */

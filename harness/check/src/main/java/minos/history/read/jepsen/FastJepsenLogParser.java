@@ -13,14 +13,14 @@ import minos.history.read.text.FastScanner.Outcome;
  * :invoke :write 4}. {@link JepsenLogReader} handles all others.
  */
 final class FastJepsenLogParser {
-  private final HistoryAssembler columns;
-  private final FastScanner line;
+  private final HistoryAssembler assembler;
+  private final FastScanner scanner;
   private final FastEdnValues values;
 
-  FastJepsenLogParser(HistoryAssembler columns, EdnValueConverter converter) {
-    this.columns = columns;
-    this.line = new FastScanner(columns.values());
-    this.values = new FastEdnValues(columns.values(), converter, line, true);
+  FastJepsenLogParser(HistoryAssembler assembler, EdnValueConverter converter) {
+    this.assembler = assembler;
+    this.scanner = new FastScanner(assembler.values());
+    this.values = new FastEdnValues(assembler.values(), converter, scanner, true);
   }
 
   /**
@@ -29,21 +29,21 @@ final class FastJepsenLogParser {
    * @param time in nanoseconds
    */
   Outcome parse(byte[] bytes, int from, int length, long time) {
-    line.begin(bytes, from, from + length);
-    long process = line.natural();
-    values.ends();
-    values.blanks();
+    scanner.reset(bytes, from, from + length);
+    long process = scanner.readUnsigned();
+    values.requireDelimiter();
+    values.skipBlanks();
     Op.Type type = values.type();
-    values.blanks();
+    values.skipBlanks();
     int f = values.word();
-    values.blanks();
+    values.skipBlanks();
     int value = values.value();
-    values.blanks();
-    if (!line.plain || line.at != line.end || process > Integer.MAX_VALUE) {
-      return values.end(Outcome.NOT_PLAIN);
+    values.skipBlanks();
+    if (!scanner.plain || scanner.at != scanner.end || process > Integer.MAX_VALUE) {
+      return values.finishOp(Outcome.NOT_PLAIN);
     }
-    long index = columns.numbering().nextIndex();
-    return values.end(
-        columns.add(index, time, (int) process, type, f, Values.NIL, value, Values.NIL));
+    long index = assembler.numbering().nextIndex();
+    return values.finishOp(
+        assembler.add(index, time, (int) process, type, f, Values.NIL, value, Values.NIL));
   }
 }

@@ -11,18 +11,18 @@ import java.util.Arrays;
  * 3 - jepsen.util } and {@code 2021-02-26 23:39:01,300{GMT} INFO [jepsen worker 1] jepsen.util: }.
  * It always ends with the name of the logger, which is {@code jepsen.print} in Jepsen 0.3.13.
  *
- * @param length in bytes; 0 if there is no such name
+ * @param length the length in bytes; 0 if the line has no logger name
  */
 record JepsenLogPrefix(int length, long nanos) {
-  /** The number that stands for the time of a line without a date. */
+  /** The placeholder time of a line without a date. */
   static final long UNDATED = -1;
 
   private static final byte[] NEMESIS = ":nemesis".getBytes(StandardCharsets.US_ASCII);
 
   /** The form of a date: a zero stands for any digit. */
-  private static final String DATE = "0000-00-00 00:00:00";
+  private static final String DATE_TEMPLATE = "0000-00-00 00:00:00";
 
-  private static final long MILLI = 1_000_000;
+  private static final long NANOS_PER_MILLI = 1_000_000;
 
   /** Finds the prefix of a line that this logger wrote. */
   static JepsenLogPrefix of(byte[] bytes, int from, int length, byte[] logger) {
@@ -38,7 +38,7 @@ record JepsenLogPrefix(int length, long nanos) {
     while (after < end && bytes[after] == ' ') {
       after++;
     }
-    // The colon or dash after the logger is followed by a blank, that of :nemesis is not.
+    // A blank follows the colon or dash after the logger, but not the colon of :nemesis.
     if (after + 1 < end
         && (bytes[after] == '-' || bytes[after] == ':')
         && isBlank(bytes[after + 1])) {
@@ -47,11 +47,11 @@ record JepsenLogPrefix(int length, long nanos) {
     while (after < end && isBlank(bytes[after])) {
       after++;
     }
-    return new JepsenLogPrefix(afterStamp(bytes, after, end) - from, nanos(bytes, from, at));
+    return new JepsenLogPrefix(skipTimestamp(bytes, after, end) - from, nanos(bytes, from, at));
   }
 
   /** Skips a time that some forks put before the event: {@code [ 7379171909 ] 3 :ok}. */
-  private static int afterStamp(byte[] bytes, int from, int end) {
+  private static int skipTimestamp(byte[] bytes, int from, int end) {
     int at = from + 1;
     while (at < end && bytes[from] == '[' && (isDigit(bytes[at]) || isBlank(bytes[at]))) {
       at++;
@@ -92,22 +92,22 @@ record JepsenLogPrefix(int length, long nanos) {
    * the same time zone, so it is ignored.
    */
   private static long nanos(byte[] bytes, int from, int end) {
-    for (int at = from; at + DATE.length() <= end; at++) {
+    for (int at = from; at + DATE_TEMPLATE.length() <= end; at++) {
       if (isDate(bytes, at)) {
-        return nanos(bytes, at, at + DATE.length(), end);
+        return nanos(bytes, at, at + DATE_TEMPLATE.length(), end);
       }
     }
     return UNDATED;
   }
 
   private static boolean isDate(byte[] bytes, int at) {
-    for (int i = 0; i < DATE.length(); i++) {
+    for (int i = 0; i < DATE_TEMPLATE.length(); i++) {
       byte c = bytes[at + i];
       boolean fits =
-          switch (DATE.charAt(i)) {
+          switch (DATE_TEMPLATE.charAt(i)) {
             case '0' -> isDigit(c);
             case ' ' -> c == ' ' || c == 'T';
-            default -> c == DATE.charAt(i);
+            default -> c == DATE_TEMPLATE.charAt(i);
           };
       if (!fits) {
         return false;
@@ -130,7 +130,7 @@ record JepsenLogPrefix(int length, long nanos) {
               && isDigit(bytes[after + 1])
               && isDigit(bytes[after + 2])
               && isDigit(bytes[after + 3]);
-      return (1000 * seconds + (hasMillis ? number(bytes, after + 1, 3) : 0)) * MILLI;
+      return (1000 * seconds + (hasMillis ? number(bytes, after + 1, 3) : 0)) * NANOS_PER_MILLI;
     } catch (DateTimeException e) {
       return UNDATED;
     }

@@ -23,8 +23,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Reads {@code history.txt} and {@code jepsen.log} of a Jepsen run: one event per line, such as
  * {@code 3 :invoke :write 4}, with tabs between its parts; a failed operation ends with its error.
- * In a log each event follows a {@link JepsenLogPrefix}, and other lines may stand between them.
- * Any lines may stand before the first event.
+ * In a log each event follows a {@link JepsenLogPrefix}, and other lines may appear between events.
+ * Any lines may precede the first event.
  */
 public final class JepsenLogReader implements LineReader.LineConsumer {
   private static final Pattern TYPE = Pattern.compile("^\\S+\\s+:(invoke|ok|fail|info)(\\s|$)");
@@ -44,53 +44,57 @@ public final class JepsenLogReader implements LineReader.LineConsumer {
               + "(\\d++|:nemesis)[ \t]+:(invoke|ok|fail|info)[ \t]+:");
 
   /** The beginning of an event in EDN or JSON. */
-  private static final Pattern OTHER_EVENT =
+  private static final Pattern EDN_OR_JSON_EVENT =
       Pattern.compile("(?m)^[\\[( \t]*(#[\\w.]+ ?)?\\{.*(:process |\"process\")");
 
-  private static final Pattern OWN_LOGGER =
+  private static final Pattern JEPSEN_LOGGER =
       Pattern.compile("\\sjepsen\\.(core|cli|store|db|os|control)\\b");
   private static final Pattern COMMENT = Pattern.compile("#|;|//");
 
-  private final HistoryAssembler columns = new HistoryAssembler();
-  private final EdnValueConverter values = new EdnValueConverter(columns.values());
-  private final FastJepsenLogParser plain = new FastJepsenLogParser(columns, values);
+  private final HistoryAssembler assembler = new HistoryAssembler();
+  private final EdnValueConverter values = new EdnValueConverter(assembler.values());
+  private final FastJepsenLogParser fastParser = new FastJepsenLogParser(assembler, values);
   private final InvalidInputHandler problems;
   private final FieldNames names;
   private long line;
 
-  /** The logger of the first event. Others that repeat an event, such as a client, do not count. */
+  /**
+   * The logger of the first event. Other loggers that repeat an event, such as a client's, are
+   * ignored.
+   */
   private byte[] logger = "jepsen.util".getBytes(StandardCharsets.US_ASCII);
 
-  /** The time of the first event that has one. */
-  private long begin = JepsenLogPrefix.UNDATED;
+  /** The time of the first event with a timestamp. */
+  private long firstEventNanos = JepsenLogPrefix.UNDATED;
 
   /** Whether lines between the events belong to a log. */
   private boolean isLog;
 
   /** Whether Jepsen itself has logged a line before the first event. */
-  private boolean isOfTestRun;
+  private boolean sawJepsenLogger;
 
   /** Whether the last event had the prefix of a log. */
   private boolean hadPrefix;
 
   /**
-   * Whether other text has followed such an event. Events without a prefix are then part of a
-   * report, as in the output of a test that failed.
+   * Whether other text has followed an event with a log prefix. Events without a prefix are then
+   * part of a report, as in the output of a failed test.
    */
   private boolean isReport;
 
-  private long quoted;
+  private long quotedEventCount;
 
   /** Whether the last event had an error, which may go on over several lines. */
   private boolean hadError;
 
   /** Whether this is a last line without its newline, after at least one event. */
-  private boolean mayBeCutShort;
+  private boolean mayBeTruncated;
 
   /**
-   * The first skipped line that is no event; it is reported only if the whole file has no event.
+   * The number of the first skipped line that is not an event; reported only if the whole file has
+   * no event.
    */
-  private long notAnEvent;
+  private long firstNonEventLine;
 
   private JepsenLogReader(InvalidInputHandler problems, FieldNames names) {
     this.names = names;
@@ -101,42 +105,45 @@ public final class JepsenLogReader implements LineReader.LineConsumer {
       InputStream in, InvalidInputHandler problems, FieldNames names, List<String> notes)
       throws IOException, MalformedHistoryException {
     JepsenLogReader log = new JepsenLogReader(problems, names);
-    LineReader.each(in, problems.file(), log);
-    if (log.notAnEvent > 0 && log.columns.isEmpty()) {
+    LineReader.forEachLine(in, problems.file(), log);
+    if (log.firstNonEventLine > 0 && log.assembler.isEmpty()) {
       if (!log.isLog) {
-        throw new MalformedHistoryException(problems.file(), log.notAnEvent, 1, UNKNOWN_FORMAT);
+        throw new MalformedHistoryException(
+            problems.file(), log.firstNonEventLine, 1, UNKNOWN_FORMAT);
       }
-      if (log.isOfTestRun) {
+      if (log.sawJepsenLogger) {
         problems.warn("Jepsen's test ended before its first operation; this log may say why");
       } else {
-        problems.report(log.notAnEvent, 1, EXPECTED, MissingEventKind.NOTHING);
+        problems.report(log.firstNonEventLine, 1, EXPECTED, MissingEventKind.NOTHING);
       }
     }
-    if (log.quoted > 0) {
+    if (log.quotedEventCount > 0) {
       problems.warn(
           "%,d events without the prefix of the log were taken for a report, and left out"
-              .formatted(log.quoted));
+              .formatted(log.quotedEventCount));
     }
     log.values.addNote(notes);
-    return log.columns;
+    return log.assembler;
   }
 
-  /** Whether the first event in a text is one of such a log. */
-  public static boolean hasFirstEvent(String text) {
-    Matcher other = OTHER_EVENT.matcher(text);
+  /**
+   * Whether the first event in the text has the format of Jepsen's log, rather than EDN or JSON.
+   */
+  public static boolean isFirstEventInLogFormat(String text) {
+    Matcher other = EDN_OR_JSON_EVENT.matcher(text);
     return EVENT.matcher(text).region(0, other.find() ? other.start() : text.length()).find();
   }
 
   @Override
-  public void last(byte[] bytes, int from, int length)
+  public void acceptUnterminatedLine(byte[] bytes, int from, int length)
       throws IOException, MalformedHistoryException {
-    mayBeCutShort = !columns.isEmpty();
-    long before = columns.numbering().nextIndex();
-    whole(bytes, from, length);
-    if (mayBeCutShort
-        && columns.numbering().nextIndex() > before
+    mayBeTruncated = !assembler.isEmpty();
+    long before = assembler.numbering().nextIndex();
+    acceptLine(bytes, from, length);
+    if (mayBeTruncated
+        && assembler.numbering().nextIndex() > before
         && !isClosed(bytes[from + length - 1])) {
-      problems.mayBeCutShort(line);
+      problems.warnPossiblyTruncated(line);
     }
   }
 
@@ -146,17 +153,17 @@ public final class JepsenLogReader implements LineReader.LineConsumer {
   }
 
   @Override
-  public void whole(byte[] bytes, int start, int all)
+  public void acceptLine(byte[] bytes, int start, int lineLength)
       throws IOException, MalformedHistoryException {
     line++;
-    if (LineReader.isBlank(bytes, start, all)) {
+    if (LineReader.isBlank(bytes, start, lineLength)) {
       return;
     }
     int from = start;
     while (bytes[from] == ' ' || bytes[from] == '\t') {
       from++;
     }
-    int length = all - (from - start);
+    int length = lineLength - (from - start);
     if (isBeforeEvents()) {
       Matcher event = EVENT.matcher(new String(bytes, from, length, StandardCharsets.UTF_8));
       if (event.find() && event.group("logger") != null) {
@@ -164,32 +171,34 @@ public final class JepsenLogReader implements LineReader.LineConsumer {
       }
     }
     JepsenLogPrefix prefix = JepsenLogPrefix.of(bytes, from, length, logger);
-    isLog |= prefix.length() > 0 && (prefix.nanos() != JepsenLogPrefix.UNDATED || notAnEvent > 0);
+    isLog |=
+        prefix.length() > 0 && (prefix.nanos() != JepsenLogPrefix.UNDATED || firstNonEventLine > 0);
     if (isReport && prefix.length() == 0) {
-      quoted +=
+      quotedEventCount +=
           EVENT.matcher(new String(bytes, from, length, StandardCharsets.UTF_8)).find() ? 1 : 0;
       return;
     }
-    long before = columns.numbering().nextIndex();
+    long before = assembler.numbering().nextIndex();
     parse(bytes, from, length, prefix);
-    boolean isEvent = columns.numbering().nextIndex() > before;
+    boolean isEvent = assembler.numbering().nextIndex() > before;
     hadPrefix = isEvent ? prefix.length() > 0 : hadPrefix;
     isReport = !isEvent && hadPrefix && isLog;
   }
 
   private boolean isBeforeEvents() {
-    return columns.isEmpty() && !columns.hasEarlyCompletions();
+    return assembler.isEmpty() && !assembler.hasEarlyCompletions();
   }
 
   private void parse(byte[] bytes, int from, int length, JepsenLogPrefix prefix)
       throws IOException, MalformedHistoryException {
-    if (!names.theirs().isEmpty()) {
+    if (!names.customNames().isEmpty()) {
       readSlowly(bytes, from, length, prefix);
       return;
     }
-    switch (plain.parse(bytes, from + prefix.length(), length - prefix.length(), time(prefix))) {
+    switch (fastParser.parse(
+        bytes, from + prefix.length(), length - prefix.length(), time(prefix))) {
       case ADDED -> hadError = false;
-      case OUT_OF_PLACE -> problems.reportOutOfOrder(line, 1, columns);
+      case OUT_OF_PLACE -> problems.reportOutOfOrder(line, 1, assembler);
       case NOT_PLAIN -> readSlowly(bytes, from, length, prefix);
     }
   }
@@ -199,35 +208,36 @@ public final class JepsenLogReader implements LineReader.LineConsumer {
     String text =
         new String(bytes, from + prefix.length(), length - prefix.length(), StandardCharsets.UTF_8);
     if (TYPE.matcher(text).find()) {
-      event(bytes, from, length, prefix, text);
+      readEvent(bytes, from, length, prefix, text);
       return;
     }
     String whole = new String(bytes, from, length, StandardCharsets.UTF_8);
-    isLog |= (prefix.length() == 0 || columns.isEmpty()) && LOG_LEVEL.matcher(whole).find();
-    isOfTestRun |= isBeforeEvents() && OWN_LOGGER.matcher(whole).find();
+    isLog |= (prefix.length() == 0 || assembler.isEmpty()) && LOG_LEVEL.matcher(whole).find();
+    sawJepsenLogger |= isBeforeEvents() && JEPSEN_LOGGER.matcher(whole).find();
     // A log begins with the map of the test, where :nemesis is a key.
-    boolean isOfTestMap =
+    boolean isInTestMap =
         isBeforeEvents() && prefix.length() == 0 && (isLog || !text.matches("\\S+\\s+:\\w.*"));
-    boolean belongs =
-        !isOfTestMap && (text.startsWith(":nemesis") || text.matches("\\d+\\s+:\\w.*"));
-    quoted += isLog && EVENT.matcher(text).find() ? 1 : 0;
-    if (belongs || !(isLog || hadError || isBeforeEvents() || COMMENT.matcher(text).lookingAt())) {
+    boolean looksLikeEvent =
+        !isInTestMap && (text.startsWith(":nemesis") || text.matches("\\d+\\s+:\\w.*"));
+    quotedEventCount += isLog && EVENT.matcher(text).find() ? 1 : 0;
+    if (looksLikeEvent
+        || !(isLog || hadError || isBeforeEvents() || COMMENT.matcher(text).lookingAt())) {
       malformed(new MalformedHistoryException(problems.file(), line, 1, EXPECTED), text);
-    } else if (notAnEvent == 0) {
-      notAnEvent = line;
+    } else if (firstNonEventLine == 0) {
+      firstNonEventLine = line;
     }
   }
 
   private void malformed(MalformedHistoryException malformed, String text)
       throws MalformedHistoryException {
-    if (mayBeCutShort) {
-      problems.cutShort(line);
+    if (mayBeTruncated) {
+      problems.warnTruncated(line);
     } else {
       problems.report(malformed, MissingEventKind.of(text));
     }
   }
 
-  private void event(byte[] bytes, int from, int length, JepsenLogPrefix prefix, String text)
+  private void readEvent(byte[] bytes, int from, int length, JepsenLogPrefix prefix, String text)
       throws IOException, MalformedHistoryException {
     TextInput in =
         new TextInput(
@@ -245,21 +255,21 @@ public final class JepsenLogReader implements LineReader.LineConsumer {
       return;
     }
     hadError = op.extra().containsKey("error");
-    problems.addOrReport(line, 1, op, columns);
+    problems.addOrReport(line, 1, op, assembler);
   }
 
   private Op op(TextInput in, JepsenLogPrefix prefix)
       throws IOException, MalformedHistoryException {
     EdnReader edn = new EdnReader(in);
-    Object by = edn.form();
+    Object processForm = edn.form();
     Op.Type type = type(edn.form());
-    if (!edn.more()) {
+    if (!edn.skipToNextForm()) {
       throw malformed(1, EXPECTED);
     }
     long column = in.column();
     Object f = form(edn, column);
-    int process = process(by);
-    if (process != Op.NEMESIS && (!(f instanceof Word) || !edn.more())) {
+    int process = process(processForm);
+    if (process != Op.NEMESIS && (!(f instanceof Word) || !edn.skipToNextForm())) {
       throw malformed(1, EXPECTED);
     }
     column = in.column();
@@ -286,13 +296,13 @@ public final class JepsenLogReader implements LineReader.LineConsumer {
       @Nullable Object value,
       @Nullable String error) {
     return new Op(
-        columns.numbering().nextIndex(),
+        assembler.numbering().nextIndex(),
         time(prefix),
         process,
         type,
         f instanceof Word word
             ? names.operation(word.name()).orElse(word.name())
-            : String.valueOf(values.loose(f)),
+            : String.valueOf(values.convertLeniently(f)),
         null,
         value,
         error == null ? Map.of() : Map.of("error", error));
@@ -306,11 +316,11 @@ public final class JepsenLogReader implements LineReader.LineConsumer {
       throws IOException, MalformedHistoryException {
     Object form = form(edn, column);
     boolean hasResult = type == Op.Type.INVOKE || type == Op.Type.OK;
-    if (!hasResult && (form instanceof Word || form instanceof EdnReader.NoValue)) {
+    if (!hasResult && (form instanceof Word || form instanceof EdnReader.UnsupportedForm)) {
       return null;
     }
     try {
-      return values.exact(form);
+      return values.convertStrictly(form);
     } catch (IllegalArgumentException e) {
       throw malformed(column, String.valueOf(e.getMessage()));
     }
@@ -324,7 +334,7 @@ public final class JepsenLogReader implements LineReader.LineConsumer {
     byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
     EdnReader edn = new EdnReader(new TextInput(bytes, 0, bytes.length, problems.file(), line, 1));
     try {
-      return edn.more() ? values.loose(edn.form()) : null;
+      return edn.skipToNextForm() ? values.convertLeniently(edn.form()) : null;
     } catch (MalformedHistoryException e) {
       return text;
     }
@@ -343,15 +353,15 @@ public final class JepsenLogReader implements LineReader.LineConsumer {
 
   private long time(JepsenLogPrefix prefix) {
     if (prefix.nanos() == JepsenLogPrefix.UNDATED) {
-      return columns.numbering().nextTime();
+      return assembler.numbering().nextTime();
     }
-    begin = begin == JepsenLogPrefix.UNDATED ? prefix.nanos() : begin;
-    return columns.numbering().timeFrom(Math.max(0, prefix.nanos() - begin));
+    firstEventNanos = firstEventNanos == JepsenLogPrefix.UNDATED ? prefix.nanos() : firstEventNanos;
+    return assembler.numbering().timeFrom(Math.max(0, prefix.nanos() - firstEventNanos));
   }
 
   private Op.Type type(@Nullable Object form) throws MalformedHistoryException {
     String word = form instanceof Word keyword ? keyword.name() : "";
-    return FieldNames.USUAL.type(word).orElseThrow(() -> malformed(1, EXPECTED));
+    return FieldNames.DEFAULT.type(word).orElseThrow(() -> malformed(1, EXPECTED));
   }
 
   private int process(@Nullable Object form) throws MalformedHistoryException {

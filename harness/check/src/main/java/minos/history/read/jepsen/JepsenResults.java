@@ -22,20 +22,20 @@ import org.jspecify.annotations.Nullable;
  * The verdict that Jepsen stored in {@code results.edn} of a run.
  *
  * @param validity {@code valid}, {@code invalid} or {@code unknown}
- * @param checkers those that came to this verdict, if it is not valid
- * @param ofWorkload the verdict without that of plots, statistics and other checkers that are not
+ * @param checkers the checkers that reached this verdict, unless it is valid
+ * @param workloadValidity the verdict ignoring plots, statistics and other checkers that are not
  *     about consistency
- * @param fields the names in the checkers' results, which tell what kind of checker ran
+ * @param fields the field names in the checkers' results, which show what kind of checker ran
  * @param hasStatelessModel whether Knossos had a model without fields, such as Jepsen's default,
  *     which accepts every history
  */
 public record JepsenResults(
     String validity,
     List<String> checkers,
-    String ofWorkload,
+    String workloadValidity,
     Set<String> fields,
     boolean hasStatelessModel) {
-  private static final Set<String> NOT_OF_WORKLOAD =
+  private static final Set<String> NON_WORKLOAD_CHECKERS =
       Set.of(
           "perf",
           "timeline",
@@ -49,7 +49,7 @@ public record JepsenResults(
           "rate",
           "crash");
 
-  private static final List<String> BY_RANK = List.of("valid", "unknown", "invalid");
+  private static final List<String> VALIDITIES_BY_SEVERITY = List.of("valid", "unknown", "invalid");
 
   /** Deep enough for the results of each key of an independent workload. */
   private static final int FIELD_DEPTH = 5;
@@ -67,7 +67,7 @@ public record JepsenResults(
       }
       try (InputStream in = Files.newInputStream(file)) {
         EdnReader edn = new EdnReader(new TextInput(in, file.toString()));
-        return edn.more() && edn.form() instanceof Map<?, ?> map && map.containsKey(VALID)
+        return edn.skipToNextForm() && edn.form() instanceof Map<?, ?> map && map.containsKey(VALID)
             ? Optional.of(of(map))
             : Optional.empty();
       }
@@ -85,37 +85,38 @@ public record JepsenResults(
     Set<String> fields = new HashSet<>();
     addFields(results, FIELD_DEPTH, fields);
     return new JepsenResults(
-        word(valid),
+        validityName(valid),
         List.copyOf(checkers),
-        ofWorkload(results),
+        workloadValidity(results),
         Set.copyOf(fields),
         hasStatelessModel(results));
   }
 
   private static boolean hasStatelessModel(Map<?, ?> results) {
-    Map<?, ?> ofKnossos =
+    Map<?, ?> knossosResults =
         results.get(new Word("linear")) instanceof Map<?, ?> part ? part : results;
-    return ofKnossos.get(new Word("configs")) instanceof List<?> configs
+    return knossosResults.get(new Word("configs")) instanceof List<?> configs
         && !configs.isEmpty()
         && configs.getFirst() instanceof Map<?, ?> config
         && Map.of().equals(config.get(new Word("model")));
   }
 
-  private static String word(@Nullable Object valid) {
+  private static String validityName(@Nullable Object valid) {
     return Boolean.TRUE.equals(valid)
         ? "valid"
         : Boolean.FALSE.equals(valid) ? "invalid" : "unknown";
   }
 
-  private static String ofWorkload(Map<?, ?> results) {
+  private static String workloadValidity(Map<?, ?> results) {
     return results.entrySet().stream()
-        .filter(one -> one.getKey() instanceof Word name && !NOT_OF_WORKLOAD.contains(name.name()))
-        .flatMap(one ->
-            one.getValue() instanceof Map<?, ?> part && part.containsKey(VALID)
-                ? Stream.of(word(part.get(VALID)))
+        .filter(entry ->
+            entry.getKey() instanceof Word name && !NON_WORKLOAD_CHECKERS.contains(name.name()))
+        .flatMap(entry ->
+            entry.getValue() instanceof Map<?, ?> part && part.containsKey(VALID)
+                ? Stream.of(validityName(part.get(VALID)))
                 : Stream.empty())
-        .max(Comparator.comparingInt(BY_RANK::indexOf))
-        .orElse(word(results.get(VALID)));
+        .max(Comparator.comparingInt(VALIDITIES_BY_SEVERITY::indexOf))
+        .orElse(validityName(results.get(VALID)));
   }
 
   private static void addFields(Map<?, ?> results, int depth, Set<String> fields) {

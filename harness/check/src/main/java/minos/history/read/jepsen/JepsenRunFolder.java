@@ -23,7 +23,7 @@ public final class JepsenRunFolder {
           "jepsen.log",
           "jepsen.log.gz");
 
-  private static final List<String> OTHERS =
+  private static final List<String> OTHER_RUN_FILES =
       List.of("results.edn", "test.jepsen", "test.fressian", "independent");
 
   private static final Pattern RUN_NAME = Pattern.compile("\\d{8}T\\d{6}.*|latest|current");
@@ -32,17 +32,17 @@ public final class JepsenRunFolder {
 
   /** The history file of the run; empty if the folder is not one of Jepsen's. */
   public static Optional<Path> history(Path folder) {
-    long known =
-        Stream.concat(HISTORIES.stream(), OTHERS.stream())
+    long knownFileCount =
+        Stream.concat(HISTORIES.stream(), OTHER_RUN_FILES.stream())
             .filter(name -> Files.exists(folder.resolve(name)))
             .count();
-    // A run that ended early has only its log, and those of its nodes.
+    // A run that ended early has only its own log and the logs of its nodes.
     boolean isNamedLikeRun =
         Files.exists(folder.resolve("jepsen.log"))
             && RUN_NAME
                 .matcher(String.valueOf(folder.toAbsolutePath().normalize().getFileName()))
                 .matches();
-    return known < 2 && !isNamedLikeRun
+    return knownFileCount < 2 && !isNamedLikeRun
         ? Optional.empty()
         : HISTORIES.stream().map(folder::resolve).filter(Files::isRegularFile).findFirst();
   }
@@ -55,8 +55,8 @@ public final class JepsenRunFolder {
   }
 
   /** Whether a file is {@code test.jepsen}, or the {@code test.fressian} of older versions. */
-  public static boolean isBinary(byte[] begin, String name) {
+  public static boolean isBinary(byte[] firstBytes, String name) {
     return name.endsWith(".fressian")
-        || new String(begin, StandardCharsets.ISO_8859_1).startsWith("JEPSEN\0");
+        || new String(firstBytes, StandardCharsets.ISO_8859_1).startsWith("JEPSEN\0");
   }
 }

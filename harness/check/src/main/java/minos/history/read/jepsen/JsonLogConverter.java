@@ -18,14 +18,16 @@ public final class JsonLogConverter extends InputStream {
   private ByteArrayInputStream line = new ByteArrayInputStream(new byte[0]);
 
   /**
-   * @param in buffered
+   * Wraps a JSON log.
+   *
+   * @param in a buffered stream
    */
   public JsonLogConverter(InputStream in) {
     this.in = in;
   }
 
-  public static boolean isFormat(byte[] begin) {
-    String text = new String(begin, StandardCharsets.ISO_8859_1).stripLeading();
+  public static boolean isJsonLog(byte[] firstBytes) {
+    String text = new String(firstBytes, StandardCharsets.ISO_8859_1).stripLeading();
     return text.startsWith("{\"@timestamp\"") && text.contains("\"logger_name\"");
   }
 
@@ -64,7 +66,7 @@ public final class JsonLogConverter extends InputStream {
       }
       return json + end;
     } catch (IOException e) {
-      // It may have been an event, so the reader must object to it, and not skip it as other
+      // The line may have been an event, so the reader must report it, and not skip it as other
       // output.
       return DAMAGED_EVENT + end;
     }

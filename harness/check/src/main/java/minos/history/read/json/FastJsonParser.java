@@ -12,46 +12,46 @@ import minos.history.read.text.FastScanner;
 import minos.history.read.text.FastScanner.Outcome;
 
 /**
- * Parses the most common JSON lines fast: without escapes or fractions, and with at most one
- * further field. {@link JsonOpParser} handles all others.
+ * Parses the most common JSON lines fast: without escapes or fractions, and with at most one extra
+ * field. {@link JsonOpParser} handles all other lines.
  */
 final class FastJsonParser {
-  private static final int FURTHER = 128;
+  private static final int EXTRA_FIELD = 128;
 
-  private final HistoryAssembler columns;
-  private final FastScanner line;
+  private final HistoryAssembler assembler;
+  private final FastScanner scanner;
 
   /**
-   * A cache of maps that contain one further field each: from the numbers of the field's name and
-   * value to the number of the map.
+   * Caches the maps that contain a single extra field: from the ids of the field's name and value
+   * to the id of the map.
    */
-  private final Map<Long, Integer> further = new HashMap<>();
+  private final Map<Long, Integer> extraFieldMaps = new HashMap<>();
 
   /** The bits of all fields that some op had so far. */
-  private int seen;
+  private int seenFields;
 
-  FastJsonParser(HistoryAssembler columns) {
-    this.columns = columns;
-    this.line = new FastScanner(columns.values());
+  FastJsonParser(HistoryAssembler assembler) {
+    this.assembler = assembler;
+    this.scanner = new FastScanner(assembler.values());
   }
 
   boolean hasKeys() {
-    return (seen & FastScanner.KEY) != 0;
+    return (seenFields & FastScanner.KEY) != 0;
   }
 
   boolean hasValues() {
-    return (seen & FastScanner.VALUE) != 0;
+    return (seenFields & FastScanner.VALUE) != 0;
   }
 
   Outcome parse(byte[] bytes, int from, int length) {
     int end = from + length;
-    line.begin(bytes, from, length > 0 && bytes[end - 1] == '\r' ? end - 1 : end);
+    scanner.reset(bytes, from, length > 0 && bytes[end - 1] == '\r' ? end - 1 : end);
     return fields();
   }
 
   private Outcome fields() {
-    long index = columns.numbering().nextIndex();
-    long time = columns.numbering().timeFrom(EventNumbering.UNTOLD);
+    long index = assembler.numbering().nextIndex();
+    long time = assembler.numbering().timeFrom(EventNumbering.NO_TIME);
     long process = 0;
     Op.Type type = Op.Type.INVOKE;
     int f = Values.NIL;
@@ -59,99 +59,105 @@ final class FastJsonParser {
     int value = Values.NIL;
     int extra = Values.NIL;
     int present = 0;
-    line.take('{');
+    scanner.expect('{');
     do {
-      int field = anyField();
-      line.plain &= (present & field) == 0;
+      int field = readFieldName();
+      scanner.plain &= (present & field) == 0;
       present |= field;
       switch (field) {
-        case FastScanner.INDEX -> index = line.natural();
-        case FastScanner.TIME -> time = columns.numbering().orderedTimeFrom(line.natural());
-        case FastScanner.PROCESS -> process = line.natural();
+        case FastScanner.INDEX -> index = scanner.readUnsigned();
+        case FastScanner.TIME ->
+            time = assembler.numbering().orderedTimeFrom(scanner.readUnsigned());
+        case FastScanner.PROCESS -> process = scanner.readUnsigned();
         case FastScanner.TYPE -> type = type();
-        case FastScanner.F -> f = text();
+        case FastScanner.F -> f = nonEmptyString();
         case FastScanner.KEY -> key = value(FastScanner.DEPTH_MAX);
         case FastScanner.VALUE -> value = value(FastScanner.DEPTH_MAX);
-        case FURTHER -> extra = further();
-        default -> line.plain = false;
+        case EXTRA_FIELD -> extra = extraFieldMap();
+        default -> scanner.plain = false;
       }
-    } while (line.plain && more());
-    boolean whole = line.at == line.end && (present & FastScanner.REQUIRED) == FastScanner.REQUIRED;
-    if (!line.plain || !whole || process > Integer.MAX_VALUE) {
+    } while (scanner.plain && readCommaOrClose());
+    boolean whole =
+        scanner.at == scanner.end && (present & FastScanner.REQUIRED) == FastScanner.REQUIRED;
+    if (!scanner.plain || !whole || process > Integer.MAX_VALUE) {
       return Outcome.NOT_PLAIN;
     }
-    seen |= present;
-    return columns.add(index, time, (int) process, type, f, key, value, extra);
+    seenFields |= present;
+    return assembler.add(index, time, (int) process, type, f, key, value, extra);
   }
 
-  private boolean more() {
+  private boolean readCommaOrClose() {
     boolean more = comma();
     if (!more) {
-      line.take('}');
+      scanner.expect('}');
     }
     return more;
   }
 
   /** Reads a comma and the blanks after it, if it comes next. */
   private boolean comma() {
-    if (!line.is(',')) {
+    if (!scanner.nextIs(',')) {
       return false;
     }
-    line.at++;
-    line.blanks();
+    scanner.at++;
+    scanner.skipBlanks();
     return true;
   }
 
   private void colon() {
-    line.take(':');
-    line.blanks();
+    scanner.expect(':');
+    scanner.skipBlanks();
   }
 
-  /** Reads the name of a usual field; if the field has another name, reads nothing yet. */
-  private int anyField() {
-    if (!line.plain) {
+  /**
+   * Reads the name of a standard field and returns its bit; consumes nothing if the field has
+   * another name.
+   */
+  private int readFieldName() {
+    if (!scanner.plain) {
       return 0;
     }
-    int begin = line.at;
-    line.take('"');
-    int field = line.fieldName();
-    line.take('"');
+    int start = scanner.at;
+    scanner.expect('"');
+    int field = scanner.fieldName();
+    scanner.expect('"');
     colon();
-    if (line.plain && field != 0) {
+    if (scanner.plain && field != 0) {
       return field;
     }
-    line.at = begin;
-    line.plain = true;
-    return FURTHER;
+    scanner.at = start;
+    scanner.plain = true;
+    return EXTRA_FIELD;
   }
 
-  /** Reads a further field; returns the number of the map that has only this field. */
-  private int further() {
-    int name = line.string();
+  /** Reads an extra field; returns the id of the map that has only this field. */
+  private int extraFieldMap() {
+    int name = scanner.string();
     colon();
-    int value = line.plain ? value(0) : Values.NIL;
-    if (!line.plain || value == Values.NIL) {
-      line.plain = false;
+    int value = scanner.plain ? value(0) : Values.NIL;
+    if (!scanner.plain || value == Values.NIL) {
+      scanner.plain = false;
       return FastScanner.NOT_PLAIN;
     }
     int extra =
-        further.computeIfAbsent(((long) name << 32) | value, unused -> further(name, value));
-    line.plain &= extra != FastScanner.NOT_PLAIN;
+        extraFieldMaps.computeIfAbsent(
+            ((long) name << 32) | value, unused -> extraFieldMap(name, value));
+    scanner.plain &= extra != FastScanner.NOT_PLAIN;
     return extra;
   }
 
-  private int further(int name, int value) {
-    String text = String.valueOf(columns.values().get(name));
-    boolean isPart = FieldNames.isPart(text) || FieldNames.isSimilar(text);
-    return !isPart && !text.equals(FieldNames.RESULT)
-        ? columns.values().of(Map.of(text, Objects.requireNonNull(columns.values().get(value))))
+  private int extraFieldMap(int name, int value) {
+    String text = String.valueOf(assembler.values().get(name));
+    boolean isStandardField = FieldNames.isEventField(text) || FieldNames.isAlias(text);
+    return !isStandardField && !text.equals(FieldNames.RESULT)
+        ? assembler.values().of(Map.of(text, Objects.requireNonNull(assembler.values().get(value))))
         : FastScanner.NOT_PLAIN;
   }
 
   private Op.Type type() {
-    line.take('"');
-    Op.Type type = line.type();
-    line.take('"');
+    scanner.expect('"');
+    Op.Type type = scanner.type();
+    scanner.expect('"');
     return type;
   }
 
@@ -159,38 +165,38 @@ final class FastJsonParser {
    * @param depth how deep lists may be nested
    */
   private int value(int depth) {
-    if (line.at >= line.end) {
-      line.plain = false;
+    if (scanner.at >= scanner.end) {
+      scanner.plain = false;
       return FastScanner.NOT_PLAIN;
     }
-    return switch (line.bytes[line.at]) {
-      case '"' -> line.string();
-      case 'n' -> line.literal("null", Values.NIL);
-      case 't' -> line.literal("true", columns.values().of(true));
-      case 'f' -> line.literal("false", columns.values().of(false));
+    return switch (scanner.bytes[scanner.at]) {
+      case '"' -> scanner.string();
+      case 'n' -> scanner.literal("null", Values.NIL);
+      case 't' -> scanner.literal("true", assembler.values().of(true));
+      case 'f' -> scanner.literal("false", assembler.values().of(false));
       case '[' -> list(depth);
-      default -> line.number();
+      default -> scanner.number();
     };
   }
 
   private int list(int depth) {
-    line.plain &= depth > 0;
-    line.take('[');
-    int begin = line.beginList();
-    boolean more = line.plain && !line.is(']');
+    scanner.plain &= depth > 0;
+    scanner.expect('[');
+    int start = scanner.beginList();
+    boolean more = scanner.plain && !scanner.nextIs(']');
     while (more) {
-      line.add(value(depth - 1));
-      more = line.plain && comma();
+      scanner.add(value(depth - 1));
+      more = scanner.plain && comma();
     }
-    line.take(']');
-    return line.endList(begin);
+    scanner.expect(']');
+    return scanner.endList(start);
   }
 
   /** Reads a string that is not empty. */
-  private int text() {
-    int begin = line.at;
-    int text = line.string();
-    line.plain &= line.at > begin + 2;
+  private int nonEmptyString() {
+    int start = scanner.at;
+    int text = scanner.string();
+    scanner.plain &= scanner.at > start + 2;
     return text;
   }
 }

@@ -26,63 +26,65 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Reads JSON files that do not have one event per line: arrays of objects, objects over several
- * lines, or an object that contains all others in one of its fields. What the objects mean is for
- * an {@link Element}.
+ * lines, or an object that contains all others in one of its fields. An {@link ElementReader}
+ * interprets the objects.
  */
 public final class JsonDocumentReader {
   private final InvalidInputHandler problems;
-  private final Element element;
+  private final ElementReader elementReader;
   private long count;
 
   /** Receives the elements of a document. */
-  interface Element {
+  interface ElementReader {
     /**
-     * @param json at the beginning of the element
-     * @throws IllegalArgumentException if it is not what was expected
+     * Reads one element.
+     *
+     * @param json a parser at the start of the element
+     * @throws IllegalArgumentException if the element has an unexpected form
      */
     void read(JsonParser json) throws IOException, MalformedHistoryException;
   }
 
-  JsonDocumentReader(InvalidInputHandler problems, Element element) {
+  JsonDocumentReader(InvalidInputHandler problems, ElementReader elementReader) {
     this.problems = problems;
-    this.element = element;
+    this.elementReader = elementReader;
   }
 
   /** Reads events; each is an object. */
-  public static HistoryAssembler events(
+  public static HistoryAssembler readEvents(
       InputStream in, JsonShape shape, InvalidInputHandler problems, FieldNames names)
       throws IOException, MalformedHistoryException {
-    HistoryAssembler columns = new HistoryAssembler();
-    EventFieldsParser events = new EventFieldsParser(names, columns.numbering());
+    HistoryAssembler assembler = new HistoryAssembler();
+    EventFieldsParser events = new EventFieldsParser(names, assembler.numbering());
     JsonOpParser parser = new JsonOpParser(events);
     new JsonDocumentReader(
             problems,
             json -> {
               JsonLocation at = json.currentTokenLocation();
               Map<String, @Nullable Object> fields = parser.object(json);
-              problems.addOrReport(at.getLineNr(), at.getColumnNr(), events.op(fields), columns);
+              problems.addOrReport(at.getLineNr(), at.getColumnNr(), events.op(fields), assembler);
             })
-        .read(in, shape.within());
-    columns.noteKeys(events.hasKeys);
+        .read(in, shape.containerField());
+    assembler.noteKeys(events.hasKeys);
     events.finish(problems);
-    return columns;
+    return assembler;
   }
 
   /** Reads whole operations; each is an object. */
-  public static HistoryAssembler operations(
+  public static HistoryAssembler readOperations(
       InputStream in, JsonShape shape, InvalidInputHandler problems, FieldNames names)
       throws IOException, MalformedHistoryException {
     OperationHistoryBuilder records = new OperationHistoryBuilder();
     OperationRecordParser fields = new OperationRecordParser(names, records);
     JsonOpParser parser = new JsonOpParser(new EventFieldsParser(names, new EventNumbering()));
     new JsonDocumentReader(problems, json -> fields.add(parser.object(json)))
-        .read(in, shape.within());
+        .read(in, shape.containerField());
     fields.finish(problems);
-    return records.columns();
+    return records.build();
   }
 
   /** Reads the whole operations in the HTML page of porcupine. */
-  public static HistoryAssembler page(
+  public static HistoryAssembler readPorcupinePage(
       InputStream in, InvalidInputHandler problems, FieldNames names)
       throws IOException, MalformedHistoryException {
     String page = new String(in.readAllBytes(), StandardCharsets.UTF_8);
@@ -97,7 +99,8 @@ public final class JsonDocumentReader {
     long line = 1 + page.substring(0, start).chars().filter(c -> c == '\n').count();
     OperationHistoryBuilder records = new OperationHistoryBuilder();
     OperationRecordParser fields =
-        new OperationRecordParser(FieldNames.USUAL.forOwnModel(names.isForOwnModel()), records);
+        new OperationRecordParser(
+            FieldNames.DEFAULT.forCustomModel(names.isForCustomModel()), records);
     try (JsonParser json = JsonOpParser.JSON.createParser(page.substring(start))) {
       json.nextToken();
       PorcupinePage.records(JsonOpParser.value(json), word -> names.operation(word).orElse(word))
@@ -107,37 +110,38 @@ public final class JsonDocumentReader {
           problems.file(),
           line,
           1,
-          "the data of the page are not JSON: " + JsonOpParser.problem(e));
+          "the data of the page are not JSON: " + JsonOpParser.describeError(e));
     } catch (IllegalArgumentException e) {
       throw new MalformedHistoryException(problems.file(), line, 1, String.valueOf(e.getMessage()));
     }
     fields.finish(problems);
-    return records.columns();
+    return records.build();
   }
 
   /** Reads sessions of transactions; each is an array. */
-  public static HistoryAssembler sessions(
+  public static HistoryAssembler readSessions(
       InputStream in, JsonShape shape, InvalidInputHandler problems)
       throws IOException, MalformedHistoryException {
     SessionHistoryBuilder transactions = new SessionHistoryBuilder();
     SessionJsonReader sessions = new SessionJsonReader(transactions);
     new JsonDocumentReader(problems, json -> sessions.add(JsonOpParser.value(json)))
-        .read(in, shape.within());
-    transactions.readZeroAsInitial();
-    return transactions.columns();
+        .read(in, shape.containerField());
+    transactions.treatZeroAsInitial();
+    return transactions.build();
   }
 
   /**
    * Reads all elements.
    *
-   * @param within the field of the outermost object that has them; empty if there is none
+   * @param containerField the field of the outermost object that contains the elements; empty if
+   *     there is none
    */
-  void read(InputStream in, String within) throws IOException, MalformedHistoryException {
+  void read(InputStream in, String containerField) throws IOException, MalformedHistoryException {
     try (JsonParser json = JsonOpParser.JSON.createParser(in)) {
       json.disable(JsonParser.Feature.AUTO_CLOSE_SOURCE);
       for (JsonToken token = json.nextToken(); token != null; token = json.nextToken()) {
-        if (token == JsonToken.START_OBJECT && !within.isEmpty()) {
-          readField(json, within);
+        if (token == JsonToken.START_OBJECT && !containerField.isEmpty()) {
+          readField(json, containerField);
         } else if (token == JsonToken.START_ARRAY) {
           readArray(json);
         } else {
@@ -146,10 +150,10 @@ public final class JsonDocumentReader {
       }
     } catch (JsonEOFException e) {
       String what = "the file ends too early; its last event is skipped if it is incomplete";
-      problems.endsEarly(malformed(e, what), count > 0);
+      problems.reportEarlyEnd(malformed(e, what), count > 0);
     } catch (JsonProcessingException e) {
       problems.report(
-          malformed(e, "not JSON: " + JsonOpParser.problem(e)), MissingEventKind.UNREADABLE);
+          malformed(e, "not JSON: " + JsonOpParser.describeError(e)), MissingEventKind.UNREADABLE);
     }
   }
 
@@ -162,10 +166,10 @@ public final class JsonDocumentReader {
         what);
   }
 
-  private void readField(JsonParser json, String within)
+  private void readField(JsonParser json, String containerField)
       throws IOException, MalformedHistoryException {
     for (String name = json.nextFieldName(); name != null; name = json.nextFieldName()) {
-      if (json.nextToken() == JsonToken.START_ARRAY && name.equals(within)) {
+      if (json.nextToken() == JsonToken.START_ARRAY && name.equals(containerField)) {
         readArray(json);
       } else {
         json.skipChildren();
@@ -182,19 +186,19 @@ public final class JsonDocumentReader {
   private void readOne(JsonParser json) throws IOException, MalformedHistoryException {
     JsonLocation at = json.currentTokenLocation();
     int depth = json.getParsingContext().getNestingDepth();
-    boolean opens = json.currentToken().isStructStart();
+    boolean isObjectOrArray = json.currentToken().isStructStart();
     try {
-      if (!opens) {
+      if (!isObjectOrArray) {
         throw new IllegalArgumentException("expected an object with the fields of an event");
       }
-      element.read(json);
+      elementReader.read(json);
       count++;
     } catch (IllegalArgumentException e) {
       MissingEventKind omission =
           e instanceof FieldMalformed ? MissingEventKind.UNREADABLE : MissingEventKind.INVOCATION;
       problems.report(at.getLineNr(), at.getColumnNr(), String.valueOf(e.getMessage()), omission);
       // Continues after the element, wherever it was rejected.
-      while (opens && json.getParsingContext().getNestingDepth() >= depth) {
+      while (isObjectOrArray && json.getParsingContext().getNestingDepth() >= depth) {
         json.nextToken();
       }
     }

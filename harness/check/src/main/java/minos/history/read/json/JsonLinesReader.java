@@ -17,7 +17,7 @@ import minos.history.read.event.MissingEventKind;
 import minos.history.read.text.FastScanner;
 import minos.history.read.text.LineReader;
 
-/** Reads a history that has one JSON object a line, and counts the lines for messages. */
+/** Reads a history that has one JSON object per line, and tracks the line number for messages. */
 public final class JsonLinesReader implements LineReader.LineConsumer {
   /**
    * The length of the longest JSON literal, {@code false}; a truncated line may end within a
@@ -25,19 +25,22 @@ public final class JsonLinesReader implements LineReader.LineConsumer {
    */
   private static final int LITERAL_MAX = 5;
 
-  private final HistoryAssembler columns;
+  private final HistoryAssembler assembler;
   private final InvalidInputHandler problems;
   private final EventFieldsParser events;
   private final JsonOpParser parser;
-  private final FastJsonParser plain;
-  private final boolean isUsual;
+  private final FastJsonParser fastParser;
+  private final boolean usesDefaultNames;
   private long line;
 
-  /** Whether the first line is a usual event; finds that out without the time to set up Jackson. */
-  public static boolean beginsWithEvent(byte[] begin, FieldNames names) {
-    int length = LineReader.newline(begin, 0, begin.length);
-    return names.theirs().isEmpty()
-        && new FastJsonParser(new HistoryAssembler()).parse(begin, 0, length)
+  /**
+   * Whether the first line is an event in the standard form. Avoids the cost of initializing
+   * Jackson.
+   */
+  public static boolean beginsWithEvent(byte[] firstBytes, FieldNames names) {
+    int length = LineReader.findNewline(firstBytes, 0, firstBytes.length);
+    return names.customNames().isEmpty()
+        && new FastJsonParser(new HistoryAssembler()).parse(firstBytes, 0, length)
             == FastScanner.Outcome.ADDED;
   }
 
@@ -46,52 +49,54 @@ public final class JsonLinesReader implements LineReader.LineConsumer {
       InputStream in, InvalidInputHandler problems, FieldNames names)
       throws IOException, MalformedHistoryException {
     JsonLinesReader reader = new JsonLinesReader(new HistoryAssembler(), problems, names);
-    LineReader.each(in, problems.file(), reader);
+    LineReader.forEachLine(in, problems.file(), reader);
     reader.finish();
-    return reader.columns;
+    return reader.assembler;
   }
 
   private JsonLinesReader(
-      HistoryAssembler columns, InvalidInputHandler problems, FieldNames names) {
-    this.columns = columns;
+      HistoryAssembler assembler, InvalidInputHandler problems, FieldNames names) {
+    this.assembler = assembler;
     this.problems = problems;
-    this.events = new EventFieldsParser(names, columns.numbering());
+    this.events = new EventFieldsParser(names, assembler.numbering());
     this.parser = new JsonOpParser(events);
-    this.plain = new FastJsonParser(columns);
-    this.isUsual = names.theirs().isEmpty();
+    this.fastParser = new FastJsonParser(assembler);
+    this.usesDefaultNames = names.customNames().isEmpty();
   }
 
   private void finish() throws MalformedHistoryException {
-    events.hasValues |= plain.hasValues();
-    columns.noteKeys(events.hasKeys || plain.hasKeys());
+    events.hasValues |= fastParser.hasValues();
+    assembler.noteKeys(events.hasKeys || fastParser.hasKeys());
     events.finish(problems);
   }
 
   @Override
-  public void whole(byte[] bytes, int from, int length)
+  public void acceptLine(byte[] bytes, int from, int length)
       throws IOException, MalformedHistoryException {
     line++;
     if (LineReader.isBlank(bytes, from, length)) {
       return;
     }
-    switch (isUsual ? plain.parse(bytes, from, length) : FastScanner.Outcome.NOT_PLAIN) {
+    switch (usesDefaultNames
+        ? fastParser.parse(bytes, from, length)
+        : FastScanner.Outcome.NOT_PLAIN) {
       case ADDED -> {}
-      case OUT_OF_PLACE -> problems.reportOutOfOrder(line, 1, columns);
-      case NOT_PLAIN -> accept(bytes, from, length, false);
+      case OUT_OF_PLACE -> problems.reportOutOfOrder(line, 1, assembler);
+      case NOT_PLAIN -> parseSlowly(bytes, from, length, false);
     }
   }
 
   @Override
-  public void last(byte[] bytes, int from, int length)
+  public void acceptUnterminatedLine(byte[] bytes, int from, int length)
       throws IOException, MalformedHistoryException {
     line++;
     if (!LineReader.isBlank(bytes, from, length)) {
-      accept(bytes, from, length, true);
+      parseSlowly(bytes, from, length, true);
     }
   }
 
   /** Whether the error is at the end of the line, as if the rest of it were missing. */
-  private static boolean isCutShort(JsonProcessingException e, int length) {
+  private static boolean isTruncated(JsonProcessingException e, int length) {
     return e instanceof JsonEOFException
         || (e instanceof JsonParseException
             && e.getLocation() != null
@@ -105,19 +110,19 @@ public final class JsonLinesReader implements LineReader.LineConsumer {
         && json.getParsingContext().inRoot();
   }
 
-  private void accept(byte[] bytes, int from, int length, boolean isLast)
+  private void parseSlowly(byte[] bytes, int from, int length, boolean isLast)
       throws IOException, MalformedHistoryException {
     try {
-      events.hasValues |= plain.hasValues();
+      events.hasValues |= fastParser.hasValues();
       Op op = parser.parse(bytes, from, length);
-      problems.addOrReport(line, 1, op, columns);
+      problems.addOrReport(line, 1, op, assembler);
     } catch (JsonProcessingException e) {
-      if (isLast && isCutShort(e, length) && followsObject(e, bytes[from])) {
-        accept(bytes, from, length - 1, true);
-      } else if (isLast && isCutShort(e, length)) {
-        problems.cutShort(line);
+      if (isLast && isTruncated(e, length) && followsObject(e, bytes[from])) {
+        parseSlowly(bytes, from, length - 1, true);
+      } else if (isLast && isTruncated(e, length)) {
+        problems.warnTruncated(line);
       } else {
-        notJson(problems, line, e, MissingEventKind.of(text(bytes, from, length)));
+        reportInvalidJson(problems, line, e, MissingEventKind.of(text(bytes, from, length)));
       }
     } catch (IllegalArgumentException e) {
       problems.report(
@@ -140,14 +145,14 @@ public final class JsonLinesReader implements LineReader.LineConsumer {
     return new String(bytes, from, length, StandardCharsets.UTF_8);
   }
 
-  public static void notJson(
+  public static void reportInvalidJson(
       InvalidInputHandler problems, long line, JsonProcessingException e, MissingEventKind omission)
       throws MalformedHistoryException {
     long column = e.getLocation() == null ? 1 : Math.max(1, e.getLocation().getColumnNr());
     problems.report(
         line,
         column,
-        "not JSON, expected one JSON object a line: " + JsonOpParser.problem(e),
+        "not JSON, expected one JSON object a line: " + JsonOpParser.describeError(e),
         omission);
   }
 }

@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 /** Parses JSON objects as ops, and reports everything that is not a valid op. */
 public final class JsonOpParser {
   static final JsonFactory JSON =
-      JsonFactory.builder().streamReadConstraints(InputLimits.OF_JSON).build();
+      JsonFactory.builder().streamReadConstraints(InputLimits.JSON_CONSTRAINTS).build();
 
   private final EventFieldsParser events;
   private long column = 1;
@@ -32,8 +32,9 @@ public final class JsonOpParser {
   /**
    * Parses a line.
    *
-   * @throws IllegalArgumentException if it is JSON, but no op; says what was expected
-   * @throws com.fasterxml.jackson.core.JsonProcessingException if it is no JSON
+   * @throws IllegalArgumentException if the line is JSON, but not an op; the message says what was
+   *     expected
+   * @throws com.fasterxml.jackson.core.JsonProcessingException if the line is not JSON
    */
   public Op parse(byte[] bytes, int from, int length) throws IOException {
     Map<String, @Nullable Object> fields;
@@ -57,15 +58,15 @@ public final class JsonOpParser {
     }
   }
 
-  /** The column of the last error, from 1: that of the invalid field if it is known. */
+  /** The column of the last error, from 1. Points to the invalid field if that is known. */
   public long column() {
     return column;
   }
 
   /** Describes an error in JSON, without advice that is meant for programmers. */
-  public static String problem(JsonProcessingException e) {
+  public static String describeError(JsonProcessingException e) {
     String line = String.valueOf(e.getOriginalMessage()).lines().findFirst().orElse("");
-    return InputLimits.exceeded(e)
+    return InputLimits.exceededMessage(e)
         .orElseGet(
             () -> TextExcerpt.of(line.replaceFirst("(: enable | \\(start marker at ).*", "")));
   }
@@ -103,7 +104,8 @@ public final class JsonOpParser {
   /**
    * Parses any JSON value.
    *
-   * @throws com.fasterxml.jackson.core.JsonProcessingException if it is none, or more than one
+   * @throws com.fasterxml.jackson.core.JsonProcessingException unless the string is exactly one
+   *     JSON value
    */
   public static @Nullable Object value(String text) throws IOException {
     try (JsonParser json = JSON.createParser(text)) {

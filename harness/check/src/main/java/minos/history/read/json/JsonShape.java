@@ -16,9 +16,10 @@ import minos.history.format.FieldNames;
  * How the events of a history are arranged in a JSON file, as detected from its beginning.
  *
  * @param kind which reader it needs
- * @param within the field of the outermost object that has all events; empty if there is none
+ * @param containerField the field of the outermost object that has all events; empty if there is
+ *     none
  */
-public record JsonShape(Kind kind, String within) {
+public record JsonShape(Kind kind, String containerField) {
   private static final List<String> CONTAINERS =
       List.of("history", "operations", "ops", "events", "data");
 
@@ -42,15 +43,17 @@ public record JsonShape(Kind kind, String within) {
   private static final JsonShape NONE = new JsonShape(Kind.NONE, "");
 
   /**
-   * @param begin the first bytes of the file
+   * Detects the shape of a file.
+   *
+   * @param firstBytes the first bytes of the file
    */
-  public static JsonShape of(byte[] begin, FieldNames names) {
-    List<String> containers = isEvent(begin, names) ? List.of() : CONTAINERS;
+  public static JsonShape of(byte[] firstBytes, FieldNames names) {
+    List<String> containers = isEvent(firstBytes, names) ? List.of() : CONTAINERS;
     Set<String> fields = new HashSet<>();
     long line = 1;
     boolean isArray = false;
-    boolean isLine;
-    try (JsonParser json = JsonOpParser.JSON.createParser(begin)) {
+    boolean isSingleLine;
+    try (JsonParser json = JsonOpParser.JSON.createParser(firstBytes)) {
       JsonToken first = json.nextToken();
       isArray = first == JsonToken.START_ARRAY;
       if (isArray) {
@@ -65,9 +68,9 @@ public record JsonShape(Kind kind, String within) {
         int depth = json.getParsingContext().getNestingDepth();
         boolean hasArray = json.nextToken() == JsonToken.START_ARRAY;
         if (hasArray && containers.contains(name)) {
-          JsonShape within = ofArray(json, name, names);
-          if (within.kind != Kind.NONE) {
-            return within;
+          JsonShape arrayShape = ofArray(json, name, names);
+          if (arrayShape.kind != Kind.NONE) {
+            return arrayShape;
           }
           while (json.getParsingContext().getNestingDepth() > depth) {
             json.nextToken();
@@ -76,28 +79,32 @@ public record JsonShape(Kind kind, String within) {
           json.skipChildren();
         }
       }
-      isLine = json.currentTokenLocation().getLineNr() == line;
+      isSingleLine = json.currentTokenLocation().getLineNr() == line;
     } catch (JsonEOFException e) {
-      // The first object is longer than the beginning, or the file has nothing else.
-      isLine = e.getLocation() == null || e.getLocation().getLineNr() <= line;
+      // The first object is longer than the given bytes, or the file has nothing else.
+      isSingleLine = e.getLocation() == null || e.getLocation().getLineNr() <= line;
     } catch (JsonProcessingException e) {
-      // A document is reported where it is wrong; of lines, only the first one is.
+      // The reader reports the error later: at its position in a document, or as a bad first line
+      // of JSON lines.
       JsonLocation at = e.getLocation();
       boolean isNextLine = at != null && at.getLineNr() == line + 1 && at.getColumnNr() <= 2;
-      isLine = at == null || at.getLineNr() <= line || isNextLine;
-      return isLine && !isArray ? LINES : new JsonShape(Kind.EVENTS, "");
+      isSingleLine = at == null || at.getLineNr() <= line || isNextLine;
+      return isSingleLine && !isArray ? LINES : new JsonShape(Kind.EVENTS, "");
     } catch (IOException e) {
       return LINES;
     }
-    Kind kind = isLine ? Kind.LINES : Kind.EVENTS;
+    Kind kind = isSingleLine ? Kind.LINES : Kind.EVENTS;
     return new JsonShape(names.hasCallTimes(fields) ? Kind.OPERATIONS : kind, "");
   }
 
-  /** Whether the first object is an event or operation, whose arrays then are only fields. */
-  private static boolean isEvent(byte[] begin, FieldNames names) {
-    try (JsonParser json = JsonOpParser.JSON.createParser(begin)) {
+  /**
+   * Whether the first object is itself an event or operation, so that its arrays do not contain the
+   * history.
+   */
+  private static boolean isEvent(byte[] firstBytes, FieldNames names) {
+    try (JsonParser json = JsonOpParser.JSON.createParser(firstBytes)) {
       Set<String> fields = json.nextToken() == JsonToken.START_OBJECT ? fields(json) : Set.of();
-      Map<String, String> parts = names.partsOf(fields);
+      Map<String, String> parts = names.resolveFields(fields);
       return fields.stream()
               .map(parts::get)
               .filter(part -> "process".equals(part) || "f".equals(part) || "type".equals(part))
@@ -109,21 +116,22 @@ public record JsonShape(Kind kind, String within) {
   }
 
   /** The shape of an array that has just begun. */
-  private static JsonShape ofArray(JsonParser json, String within, FieldNames names)
+  private static JsonShape ofArray(JsonParser json, String containerField, FieldNames names)
       throws IOException {
     JsonToken first = json.nextToken();
     if (first == JsonToken.START_ARRAY) {
       return json.nextToken() == JsonToken.START_OBJECT
-          ? new JsonShape(Kind.SESSIONS, within)
+          ? new JsonShape(Kind.SESSIONS, containerField)
           : NONE;
     }
     if (first != JsonToken.START_OBJECT) {
       return NONE;
     }
-    return new JsonShape(names.hasCallTimes(fields(json)) ? Kind.OPERATIONS : Kind.EVENTS, within);
+    return new JsonShape(
+        names.hasCallTimes(fields(json)) ? Kind.OPERATIONS : Kind.EVENTS, containerField);
   }
 
-  /** The names in an object that has just begun. */
+  /** Reads the field names of the object whose opening brace is the current token. */
   private static Set<String> fields(JsonParser json) throws IOException {
     Set<String> fields = new HashSet<>();
     try {

@@ -19,12 +19,12 @@ import org.jspecify.annotations.Nullable;
  */
 final class EtcdRequestTranslator {
   /** Values with at least this many bytes are represented by their hashes. */
-  private static final int HASHED_BYTES = 20;
+  private static final int HASH_THRESHOLD_BYTES = 20;
 
   private static final int FNV_OFFSET = 0x811c9dc5;
   private static final int FNV_PRIME = 0x01000193;
 
-  private int earlierReads;
+  private int historicalReads;
 
   /** Whether the input of an operation is a request to etcd. */
   static boolean isRequest(@Nullable Object input) {
@@ -34,8 +34,8 @@ final class EtcdRequestTranslator {
   }
 
   /** Number of reads of an earlier revision, whose results are not checked. */
-  int earlierReads() {
-    return earlierReads;
+  int historicalReads() {
+    return historicalReads;
   }
 
   /** Returns the operation; empty if it neither reads nor writes. */
@@ -49,13 +49,13 @@ final class EtcdRequestTranslator {
             && !isTrue(response.get("Persisted"))
             && !isTrue(response.get("PartialResponse"));
     Op.Type type = isKnown ? Op.Type.OK : Op.Type.INFO;
-    Long revision = positive(response.get("Revision"));
+    Long revision = positiveOrNull(response.get("Revision"));
     return switch (String.valueOf(request.get("Type"))) {
       case "range" -> {
         Map<String, @Nullable Object> range = range(map(request.get("Range")));
-        earlierReads += range.containsKey("at") ? 1 : 0;
+        historicalReads += range.containsKey("at") ? 1 : 0;
         boolean keysOnly = isTrue(map(request.get("Range")).get("KeysOnly"));
-        Map<String, @Nullable Object> result = found(map(response.get("Range")), keysOnly);
+        Map<String, @Nullable Object> result = rangeResult(map(response.get("Range")), keysOnly);
         result.put("revision", revision);
         yield Optional.of(new Exchange("range", range, isKnown ? result : null, type));
       }
@@ -64,8 +64,9 @@ final class EtcdRequestTranslator {
         Object result = isKnown ? results(txn, map(response.get("Txn")), revision) : null;
         yield Optional.of(new Exchange("txn", transaction(txn), result, type));
       }
-      case "leaseGrant" -> ofLease("grant", map(request.get("LeaseGrant")), revision, type);
-      case "leaseRevoke" -> ofLease("revoke", map(request.get("LeaseRevoke")), revision, type);
+      case "leaseGrant" -> leaseOperation("grant", map(request.get("LeaseGrant")), revision, type);
+      case "leaseRevoke" ->
+          leaseOperation("revoke", map(request.get("LeaseRevoke")), revision, type);
       case "defragment", "compact" -> Optional.empty();
       default ->
           throw new IllegalArgumentException(
@@ -77,7 +78,7 @@ final class EtcdRequestTranslator {
    * Returns the operation on a lease; empty if the number of the lease was not returned, since
    * nobody can use such a lease.
    */
-  private static Optional<Exchange> ofLease(
+  private static Optional<Exchange> leaseOperation(
       String f, Map<?, ?> request, @Nullable Long revision, Op.Type type) {
     long lease = number(request.get("LeaseID"));
     return lease == 0
@@ -137,20 +138,20 @@ final class EtcdRequestTranslator {
   }
 
   private static Map<String, @Nullable Object> range(Map<?, ?> range) {
-    Map<String, @Nullable Object> asked = new TreeMap<>();
+    Map<String, @Nullable Object> request = new TreeMap<>();
     if (isBlank(range.get("End"))) {
-      asked.put("key", key(range.get("Start")));
+      request.put("key", key(range.get("Start")));
     } else {
-      asked.put("from", key(range.get("Start")));
-      asked.put("to", key(range.get("End")));
+      request.put("from", key(range.get("Start")));
+      request.put("to", key(range.get("End")));
     }
     if (number(range.get("Limit")) != 0) {
-      asked.put("limit", number(range.get("Limit")));
+      request.put("limit", number(range.get("Limit")));
     }
     if (number(range.get("Revision")) != 0) {
-      asked.put("at", number(range.get("Revision")));
+      request.put("at", number(range.get("Revision")));
     }
-    return asked;
+    return request;
   }
 
   private static Map<String, @Nullable Object> results(
@@ -165,7 +166,7 @@ final class EtcdRequestTranslator {
           switch (String.valueOf(map(steps.get(i)).get("Type"))) {
             case "delete-operation" -> number(answer.get("Deleted"));
             case "range-operation" ->
-                found(answer, isTrue(map(map(steps.get(i)).get("Range")).get("KeysOnly")));
+                rangeResult(answer, isTrue(map(map(steps.get(i)).get("Range")).get("KeysOnly")));
             default -> null;
           });
     }
@@ -178,7 +179,7 @@ final class EtcdRequestTranslator {
     return result;
   }
 
-  private static Map<String, @Nullable Object> found(Map<?, ?> answer, boolean keysOnly) {
+  private static Map<String, @Nullable Object> rangeResult(Map<?, ?> answer, boolean keysOnly) {
     List<Object> found = new ArrayList<>();
     for (Object each : list(answer.get("KVs"))) {
       Map<?, ?> entry = map(each);
@@ -186,8 +187,8 @@ final class EtcdRequestTranslator {
           Arrays.asList(
               key(entry.get("Key")),
               keysOnly ? null : value(entry.get("Value")),
-              positive(entry.get("ModRevision")),
-              positive(entry.get("Version"))));
+              positiveOrNull(entry.get("ModRevision")),
+              positiveOrNull(entry.get("Version"))));
     }
     Map<String, @Nullable Object> result = new TreeMap<>();
     result.put("found", found);
@@ -195,7 +196,7 @@ final class EtcdRequestTranslator {
     return result;
   }
 
-  private static @Nullable Long positive(@Nullable Object value) {
+  private static @Nullable Long positiveOrNull(@Nullable Object value) {
     return number(value) > 0 ? (Long) number(value) : null;
   }
 
@@ -204,7 +205,7 @@ final class EtcdRequestTranslator {
     long hash = number(value.get("Hash"));
     String text = value.get("Value") == null ? "" : String.valueOf(value.get("Value"));
     byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
-    return hash != 0 ? (Object) hash : bytes.length < HASHED_BYTES ? text : fnv(bytes);
+    return hash != 0 ? (Object) hash : bytes.length < HASH_THRESHOLD_BYTES ? text : fnv(bytes);
   }
 
   /** The hash FNV-1a, as etcd's tests use it. */

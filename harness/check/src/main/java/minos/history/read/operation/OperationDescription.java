@@ -18,12 +18,12 @@ final class OperationDescription {
   private static final Pattern CALL =
       Pattern.compile("(?s)\\s*(\\w[\\w-]*)\\((.*?)\\)(?:\\s*(?:->|→)\\s*(.*?))?\\s*");
 
-  /** The texts are not escaped, so only a quote beside a comma can end one. */
-  private static final Pattern PART =
+  /** Strings are not escaped, so only a quote next to a comma can end a string. */
+  private static final Pattern LIST_ELEMENT =
       Pattern.compile("(?s)\\s*(?:'(.*?)'|\"(.*?)\"|([^,'\"]*?))\\s*(,|\\z)");
 
   /** The number of arguments of each operation, without a key. */
-  private static final Map<String, Integer> ARGUMENTS =
+  private static final Map<String, Integer> ARGUMENT_COUNTS =
       Map.of("get", 0, "read", 0, "delete", 0, "dequeue", 0, "pop", 0, "cas", 2);
 
   private OperationDescription() {}
@@ -31,38 +31,38 @@ final class OperationDescription {
   /**
    * Returns the fields {@code Input} and {@code Output} that the operation has in JSON.
    *
-   * @param object the key, unless the description names one
-   * @param usual translates the recorder's name of an operation
+   * @param defaultKey the key, unless the description names one
+   * @param toStandardName translates the recorder's name of an operation
    * @throws IllegalArgumentException if the text has another form
    */
   static Map<String, @Nullable Object> parse(
-      String text, @Nullable Object object, UnaryOperator<String> usual) {
+      String text, @Nullable Object defaultKey, UnaryOperator<String> toStandardName) {
     Matcher call = CALL.matcher(text);
     if (!call.matches()) {
       throw unexpected(text);
     }
-    String name = usual.apply(call.group(1)).toLowerCase(Locale.ROOT);
-    List<@Nullable Object> arguments = parts(call.group(2), text);
+    String name = toStandardName.apply(call.group(1)).toLowerCase(Locale.ROOT);
+    List<@Nullable Object> arguments = parseList(call.group(2), text);
     String answer = call.group(3) == null ? "" : call.group(3);
     boolean isTuple = answer.startsWith("(") && answer.endsWith(")");
     List<@Nullable Object> results =
-        parts(isTuple ? answer.substring(1, answer.length() - 1) : answer, text);
+        parseList(isTuple ? answer.substring(1, answer.length() - 1) : answer, text);
     Map<String, @Nullable Object> input = new LinkedHashMap<>();
     Map<String, @Nullable Object> output = new LinkedHashMap<>();
     boolean hasVersion = isTuple && arguments.size() + results.size() == 4;
     if (hasVersion) {
       input.put(
           "Version",
-          name.equals("put") && !arguments.isEmpty() ? plain(arguments.removeLast()) : 0L);
+          name.equals("put") && !arguments.isEmpty() ? parseUnquoted(arguments.removeLast()) : 0L);
       output.put("Err", results.isEmpty() ? null : results.removeLast());
-      output.put("Version", results.size() == 2 ? plain(results.removeLast()) : 0L);
+      output.put("Version", results.size() == 2 ? parseUnquoted(results.removeLast()) : 0L);
     }
-    int expected = ARGUMENTS.getOrDefault(name, 1);
+    int expected = ARGUMENT_COUNTS.getOrDefault(name, 1);
     if (arguments.size() > expected + 1 || results.size() > 1) {
       throw unexpected(text);
     }
     input.put("Op", name);
-    input.put("Key", arguments.size() > expected ? arguments.removeFirst() : object);
+    input.put("Key", arguments.size() > expected ? arguments.removeFirst() : defaultKey);
     input.put(
         "Value",
         arguments.size() > 1 ? arguments : arguments.isEmpty() ? null : arguments.getFirst());
@@ -74,9 +74,9 @@ final class OperationDescription {
     return new LinkedHashMap<>(Map.of("Input", input, "Output", output));
   }
 
-  private static List<@Nullable Object> parts(String list, String text) {
+  private static List<@Nullable Object> parseList(String list, String text) {
     List<@Nullable Object> parts = new ArrayList<>();
-    Matcher part = PART.matcher(list);
+    Matcher part = LIST_ELEMENT.matcher(list);
     for (int at = 0; at < list.length(); at = part.end()) {
       if (!part.region(at, list.length()).lookingAt()) {
         throw unexpected(text);
@@ -84,13 +84,13 @@ final class OperationDescription {
       parts.add(
           part.group(1) != null
               ? part.group(1)
-              : part.group(2) != null ? part.group(2) : plain(part.group(3)));
+              : part.group(2) != null ? part.group(2) : parseUnquoted(part.group(3)));
     }
     return parts;
   }
 
   /** The value of a word without quotes. */
-  private static @Nullable Object plain(@Nullable Object word) {
+  private static @Nullable Object parseUnquoted(@Nullable Object word) {
     String text = String.valueOf(word);
     return switch (text) {
       case "null", "nil", "<nil>" -> null;

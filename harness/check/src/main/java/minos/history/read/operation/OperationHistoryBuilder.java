@@ -26,16 +26,16 @@ public final class OperationHistoryBuilder {
    */
   static final long END_OF_TIME = 9_000_000_000_000_000_000L;
 
-  /** The difference between this time and every later one is a long. */
+  /** The earliest time whose difference to every later time fits in a long. */
   private static final long EARLIEST = END_OF_TIME - Long.MAX_VALUE;
 
-  private final List<Recorded> operations = new ArrayList<>();
+  private final List<TimedOperation> operations = new ArrayList<>();
   private boolean keepsProcesses;
 
   /**
-   * What a client asked and what came of it.
+   * A client's request and its outcome.
    *
-   * @param type how it ended; nothing is known of the end of an {@link Op.Type#INFO}
+   * @param type how the operation ended; for {@link Op.Type#INFO} the end is unknown
    */
   public record Exchange(
       String f, @Nullable Object argument, @Nullable Object result, Op.Type type) {}
@@ -43,18 +43,18 @@ public final class OperationHistoryBuilder {
   /**
    * An operation with its start and end time.
    *
-   * @param further fields without a known meaning; the invocation keeps them
+   * @param extraFields fields without a known meaning; the invocation keeps them
    */
-  record Recorded(
+  record TimedOperation(
       int process,
       @Nullable Object key,
-      Exchange said,
+      Exchange exchange,
       long call,
       long end,
-      Map<String, Object> further) {
-    Recorded {
-      String f = said.f();
-      if (said.type() != Op.Type.INFO && end < call) {
+      Map<String, Object> extraFields) {
+    TimedOperation {
+      String f = exchange.f();
+      if (exchange.type() != Op.Type.INFO && end < call) {
         throw new IllegalArgumentException(
             "%s ends at %d, before it begins at %d".formatted(f, end, call));
       }
@@ -64,30 +64,32 @@ public final class OperationHistoryBuilder {
       }
       // Fails here, where the place in the file is known, and not when the ops are created.
       key = JsonValueNormalizer.canonical(key);
-      said =
+      exchange =
           new Exchange(
               f,
-              JsonValueNormalizer.canonical(said.argument()),
-              JsonValueNormalizer.canonical(said.result()),
-              said.type());
-      further = JsonValueNormalizer.canonicalFields(further);
+              JsonValueNormalizer.canonical(exchange.argument()),
+              JsonValueNormalizer.canonical(exchange.result()),
+              exchange.type());
+      extraFields = JsonValueNormalizer.canonicalFields(extraFields);
     }
   }
 
-  private record Event(long time, boolean ends, int operation) {}
+  private record Event(long time, boolean isCompletion, int operation) {}
 
-  void add(Recorded operation) {
+  void add(TimedOperation operation) {
     operations.add(operation);
   }
 
   /**
-   * @throws IllegalArgumentException if it ends before it begins, or a value is no JSON value
+   * Adds an operation.
+   *
+   * @throws IllegalArgumentException if it ends before it begins, or a value is not a JSON value
    */
-  public void add(int client, @Nullable Object key, Exchange said, long call, long end) {
-    add(new Recorded(client, key, said, call, end, Map.of()));
+  public void add(int client, @Nullable Object key, Exchange exchange, long call, long end) {
+    add(new TimedOperation(client, key, exchange, call, end, Map.of()));
   }
 
-  /** Keeps the {@link RecordedProcess} of operations that get another one. */
+  /** Keeps the {@link RecordedProcess} of operations that are assigned to another process. */
   public void keepProcesses() {
     keepsProcesses = true;
   }
@@ -97,17 +99,18 @@ public final class OperationHistoryBuilder {
   }
 
   /** Makes the outcome of the operation with this number unknown. */
-  void doubt(int number) {
-    Recorded was = operations.get(number);
+  void markUnknown(int number) {
+    TimedOperation original = operations.get(number);
     operations.set(
         number,
-        new Recorded(
-            was.process(),
-            was.key(),
-            new Exchange(was.said().f(), was.said().argument(), null, Op.Type.INFO),
-            was.call(),
-            was.call(),
-            was.further()));
+        new TimedOperation(
+            original.process(),
+            original.key(),
+            new Exchange(
+                original.exchange().f(), original.exchange().argument(), null, Op.Type.INFO),
+            original.call(),
+            original.call(),
+            original.extraFields()));
   }
 
   /**
@@ -117,96 +120,101 @@ public final class OperationHistoryBuilder {
    */
   void scaleTimes(long factor) {
     operations.replaceAll(operation ->
-        new Recorded(
+        new TimedOperation(
             operation.process(),
             operation.key(),
-            operation.said(),
+            operation.exchange(),
             Math.multiplyExact(operation.call(), factor),
             Math.multiplyExact(operation.end(), factor),
-            operation.further()));
+            operation.extraFields()));
   }
 
   /** Returns the history, with its events ordered by time. */
-  public HistoryAssembler columns() {
+  public HistoryAssembler build() {
     List<Event> events = new ArrayList<>();
     for (int i = 0; i < operations.size(); i++) {
-      Recorded operation = operations.get(i);
+      TimedOperation operation = operations.get(i);
       events.add(new Event(operation.call(), false, i));
-      if (operation.said().type() != Op.Type.INFO) {
+      if (operation.exchange().type() != Op.Type.INFO) {
         events.add(new Event(operation.end(), true, i));
       }
     }
     events.sort(order());
     HistoryAssembler columns = new HistoryAssembler();
     columns.noteKeys(operations.stream().anyMatch(operation -> operation.key() != null));
-    long begin = events.isEmpty() ? 0 : events.getFirst().time();
-    int[] processes = processes(events);
+    long startTime = events.isEmpty() ? 0 : events.getFirst().time();
+    int[] processes = assignProcesses(events);
     for (Event event : events) {
-      Recorded operation = operations.get(event.operation());
+      TimedOperation operation = operations.get(event.operation());
       columns.addInOrder(
           new Op(
               columns.numbering().nextIndex(),
-              event.time() - begin,
+              event.time() - startTime,
               processes[event.operation()],
-              event.ends() ? operation.said().type() : Op.Type.INVOKE,
-              operation.said().f(),
+              event.isCompletion() ? operation.exchange().type() : Op.Type.INVOKE,
+              operation.exchange().f(),
               operation.key(),
-              event.ends() ? operation.said().result() : operation.said().argument(),
-              event.ends() ? Map.of() : further(operation, processes[event.operation()])));
+              event.isCompletion()
+                  ? operation.exchange().result()
+                  : operation.exchange().argument(),
+              event.isCompletion()
+                  ? Map.of()
+                  : extraFields(operation, processes[event.operation()])));
     }
     return columns;
   }
 
-  private Map<String, Object> further(Recorded operation, int process) {
+  private Map<String, Object> extraFields(TimedOperation operation, int process) {
     if (!keepsProcesses || process == operation.process()) {
-      return operation.further();
+      return operation.extraFields();
     }
-    Map<String, Object> further = new TreeMap<>(operation.further());
-    further.put(RecordedProcess.FIELD, (long) operation.process());
-    return further;
+    Map<String, Object> extraFields = new TreeMap<>(operation.extraFields());
+    extraFields.put(RecordedProcess.FIELD, (long) operation.process());
+    return extraFields;
   }
 
   private Comparator<Event> order() {
     TouchingOperations touching = TouchingOperations.of(operations);
-    ToIntFunction<Event> turn =
+    ToIntFunction<Event> tieRank =
         event ->
             touching.keepsOrder(operations.get(event.operation()), event.time())
                 ? 0
-                : event.ends() ? 1 : -1;
+                : event.isCompletion() ? 1 : -1;
     return Comparator.comparingLong(Event::time)
-        .thenComparingInt(turn)
+        .thenComparingInt(tieRank)
         .thenComparing((one, other) ->
-            turn.applyAsInt(one) == 0
+            tieRank.applyAsInt(one) == 0
                 ? TouchingOperations.BY_TIME.compare(
                     operations.get(one.operation()), operations.get(other.operation()))
                 : 0)
         .thenComparingInt(Event::operation)
-        .thenComparing(Event::ends);
+        .thenComparing(Event::isCompletion);
   }
 
-  /** See {@link TouchingOperations#unordered}. */
+  /** See {@link TouchingOperations#unorderedPairs}. */
   int unorderedTies() {
-    return TouchingOperations.of(operations).unordered();
+    return TouchingOperations.of(operations).unorderedPairs();
   }
 
   /**
    * Returns a process for each operation, so that no process has several operations open at once.
    */
-  private int[] processes(List<Event> events) {
+  private int[] assignProcesses(List<Event> events) {
     int[] processes = new int[operations.size()];
     Set<Integer> open = new HashSet<>();
-    Map<Integer, Integer> last = new HashMap<>();
+    Map<Integer, Integer> lastProcessByClient = new HashMap<>();
     for (Event event : events) {
-      int by = operations.get(event.operation()).process();
-      if (event.ends()) {
+      int client = operations.get(event.operation()).process();
+      if (event.isCompletion()) {
         open.remove(processes[event.operation()]);
         continue;
       }
-      int process = open.contains(by) ? last.getOrDefault(by, by) : by;
+      int process =
+          open.contains(client) ? lastProcessByClient.getOrDefault(client, client) : client;
       while (!open.add(process)) {
         process = HistoryAssembler.nextProcess(process);
       }
-      last.put(by, process);
+      lastProcessByClient.put(client, process);
       processes[event.operation()] = process;
     }
     return processes;

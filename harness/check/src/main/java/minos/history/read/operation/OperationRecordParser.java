@@ -15,7 +15,7 @@ import minos.history.Op;
 import minos.history.format.FieldNames;
 import minos.history.read.event.InvalidInputHandler;
 import minos.history.read.operation.OperationHistoryBuilder.Exchange;
-import minos.history.read.operation.OperationHistoryBuilder.Recorded;
+import minos.history.read.operation.OperationHistoryBuilder.TimedOperation;
 import minos.history.read.text.TextExcerpt;
 import org.jspecify.annotations.Nullable;
 
@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class OperationRecordParser {
   /** The names of the two arguments of a compare-and-set, if each has a field. */
-  private static final List<List<String>> SWAPS =
+  private static final List<List<String>> CAS_ARGUMENT_NAMES =
       List.of(
           List.of("old", "new"),
           List.of("from", "to"),
@@ -36,53 +36,59 @@ public final class OperationRecordParser {
           List.of("oldvalue", "newvalue"),
           List.of("arg1", "arg2"));
 
-  /** The errors that answer a read of a key that does not exist; not "leader not found". */
-  private static final Pattern ABSENT =
+  /** Matches the errors that a read of a missing key returns; does not match "leader not found". */
+  private static final Pattern KEY_NOT_FOUND =
       Pattern.compile("(?i)(err)?(no ?(such)? ?key|(key)? ?not ?found)");
 
-  /** The errors that answer a put with a version. */
-  private static final Set<String> VERSION_ANSWERS =
+  /** The errors that a versioned put may return as its regular result. */
+  private static final Set<String> VERSIONED_PUT_ERRORS =
       Set.of("", "ErrNoKey", "ErrVersion", "ErrMaybe");
 
   private final FieldNames names;
-  private final OperationHistoryBuilder records;
+  private final OperationHistoryBuilder historyBuilder;
   private final Map<String, Integer> processes = new HashMap<>();
   private final EtcdRequestTranslator etcd = new EtcdRequestTranslator();
   private final TimestampParser times = new TimestampParser();
 
-  /** By name, the operations besides cas whose output has {@code ok} as false. */
+  /**
+   * The indexes of the operations, other than cas, whose output has {@code ok} set to false, by
+   * operation name.
+   */
   private final Map<String, List<Integer>> unconfirmed = new TreeMap<>();
 
-  /** The names of the operations of which some output has {@code ok} as true. */
-  private final Set<String> confirmed = new HashSet<>();
+  /** The operation names for which at least one output has {@code ok} set to true. */
+  private final Set<String> confirmedNames = new HashSet<>();
 
   private long errors;
   private String firstError = "";
 
-  public OperationRecordParser(FieldNames names, OperationHistoryBuilder records) {
+  public OperationRecordParser(FieldNames names, OperationHistoryBuilder historyBuilder) {
     this.names = names;
-    this.records = records;
-    if (names.isForOwnModel()) {
-      records.keepProcesses();
+    this.historyBuilder = historyBuilder;
+    if (names.isForCustomModel()) {
+      historyBuilder.keepProcesses();
     }
   }
 
   /** Settles the outcomes that depend on other records, and reports how outputs were read. */
   public void finish(InvalidInputHandler problems) {
     unconfirmed.forEach((f, operations) -> {
-      // Where the recorder sets the flag for some, false may mean failed, timed out or not found.
-      boolean isSet = confirmed.contains(f);
-      if (isSet) {
-        operations.forEach(records::doubt);
+      // If the recorder sometimes sets the flag to true, false may mean failed, timed out or not
+      // found.
+      boolean recorderUsesFlag = confirmedNames.contains(f);
+      if (recorderUsesFlag) {
+        operations.forEach(historyBuilder::markUnknown);
       }
       problems.warn(
           "\"ok\" is false in %s output of %s, which fails only a cas; %s"
               .formatted(
-                  isSet ? "some" : "every",
+                  recorderUsesFlag ? "some" : "every",
                   f,
-                  isSet ? "their outcome counts as unknown" : "they count as successful"));
+                  recorderUsesFlag
+                      ? "their outcome counts as unknown"
+                      : "they count as successful"));
     });
-    int unordered = records.unorderedTies();
+    int unordered = historyBuilder.unorderedTies();
     if (unordered > 0) {
       problems.warn(
           "%,d operations begin at the very time at which the previous one of their client ends, and count as concurrent with it, since other clients have such operations at that time, too; record finer times"
@@ -93,42 +99,50 @@ public final class OperationRecordParser {
           "the outcome of operations with an error counts as unknown (%,d, the first: %s)"
               .formatted(errors, TextExcerpt.of(firstError)));
     }
-    if (etcd.earlierReads() > 0) {
+    if (etcd.historicalReads() > 0) {
       problems.warn(
           "%,d reads of an earlier revision: only the current revision in their results is checked"
-              .formatted(etcd.earlierReads()));
+              .formatted(etcd.historicalReads()));
     }
   }
 
   /**
-   * Adds the operation of a record.
+   * Adds the operation that a record describes.
    *
-   * @throws IllegalArgumentException if it has none; says what was expected
+   * @throws IllegalArgumentException if the record is not a valid operation; the message says what
+   *     was expected
    */
   public void add(Map<String, @Nullable Object> record) {
-    Map<String, @Nullable Object> further = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
-    Map<String, @Nullable Object> parts = parts(record, further);
-    int process = process(parts.get("process"));
-    Object returned = isMissing(parts.get("return")) ? null : parts.get("return");
-    if (times.becomeSeconds(parts.get("call"), returned)) {
+    Map<String, @Nullable Object> extraFields = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
+    Map<String, @Nullable Object> knownFields = knownFields(record, extraFields);
+    int process = process(knownFields.get("process"));
+    Object returnTime = isMissing(knownFields.get("return")) ? null : knownFields.get("return");
+    if (times.switchToSecondsIfFractional(knownFields.get("call"), returnTime)) {
       scaleTimes();
     }
-    long call = time("call", parts.get("call"));
-    long end = returned == null ? call : time("return", returned);
-    if (!EtcdRequestTranslator.isRequest(parts.get("input"))) {
-      Op.Type type = type(parts.get("type"), returned != null);
-      Exchange said = exchange(name(parts.get("f"), record), parts, further, type);
-      records.add(
-          new Recorded(
-              process, parts.get("key"), said, call, end, RecordedOutput.withoutZeros(further)));
+    long call = time("call", knownFields.get("call"));
+    long end = returnTime == null ? call : time("return", returnTime);
+    if (!EtcdRequestTranslator.isRequest(knownFields.get("input"))) {
+      Op.Type type = type(knownFields.get("type"), returnTime != null);
+      Exchange exchange =
+          exchange(name(knownFields.get("f"), record), knownFields, extraFields, type);
+      historyBuilder.add(
+          new TimedOperation(
+              process,
+              knownFields.get("key"),
+              exchange,
+              call,
+              end,
+              RecordedOutput.withoutZeros(extraFields)));
       return;
     }
-    etcd.operation(parts.get("input"), parts.get("output"))
-        .map(said ->
-            returned == null
-                ? new Exchange(said.f(), said.argument(), said.result(), Op.Type.INFO)
-                : said)
-        .ifPresent(said -> records.add(new Recorded(process, null, said, call, end, Map.of())));
+    etcd.operation(knownFields.get("input"), knownFields.get("output"))
+        .map(exchange ->
+            returnTime == null
+                ? new Exchange(exchange.f(), exchange.argument(), exchange.result(), Op.Type.INFO)
+                : exchange)
+        .ifPresent(exchange ->
+            historyBuilder.add(new TimedOperation(process, null, exchange, call, end, Map.of())));
   }
 
   private String name(@Nullable Object f, Map<String, @Nullable Object> record) {
@@ -146,121 +160,126 @@ public final class OperationRecordParser {
   /**
    * Interprets input and output.
    *
-   * @param further loses the fields that are used, and receives the unused ones of the output
-   * @param recorded the outcome according to the record's type and times
+   * @param extraFields modified in place: used fields are removed, and unused fields of the output
+   *     are added
+   * @param recordedType the outcome according to the record's type and times
    */
   private Exchange exchange(
       String f,
-      Map<String, @Nullable Object> parts,
-      Map<String, @Nullable Object> further,
-      Op.Type recorded) {
-    Map<String, @Nullable Object> beside = new TreeMap<>(further);
-    beside.keySet().removeIf(name -> !RecordedOutput.isOutcome(name));
-    further.keySet().removeIf(RecordedOutput::isOutcome);
-    boolean hasWholeInput = names.isForOwnModel() && hasFurtherFields(parts.get("input"), further);
-    RecordedOutput output = RecordedOutput.of(parts.get("output"), beside);
-    Object argument = argument(f, parts.get("value"), further);
+      Map<String, @Nullable Object> knownFields,
+      Map<String, @Nullable Object> extraFields,
+      Op.Type recordedType) {
+    Map<String, @Nullable Object> outcomeFields = new TreeMap<>(extraFields);
+    outcomeFields.keySet().removeIf(name -> !RecordedOutput.isOutcome(name));
+    extraFields.keySet().removeIf(RecordedOutput::isOutcome);
+    boolean hasWholeInput =
+        names.isForCustomModel() && hasExtraFields(knownFields.get("input"), extraFields);
+    RecordedOutput output = RecordedOutput.of(knownFields.get("output"), outcomeFields);
+    Object argument = argument(f, knownFields.get("value"), extraFields);
     Object result =
-        parts.containsKey("result")
-            ? parts.get("result")
-            : parts.containsKey("output") ? output.result() : argument;
-    Op.Type type = recorded == Op.Type.OK && output.isUnknown() ? Op.Type.INFO : recorded;
+        knownFields.containsKey("result")
+            ? knownFields.get("result")
+            : knownFields.containsKey("output") ? output.result() : argument;
+    Op.Type type = recordedType == Op.Type.OK && output.isUnknown() ? Op.Type.INFO : recordedType;
     boolean hasVersion =
-        further.containsKey("version")
+        extraFields.containsKey("version")
             && (f.equals("put") || f.equals("get"))
-            && parts.get("output") instanceof Map<?, ?> fields
+            && knownFields.get("output") instanceof Map<?, ?> fields
             && fields.keySet().stream()
                 .anyMatch(name -> "err".equalsIgnoreCase(String.valueOf(name)));
-    Object expected = hasVersion ? further.remove("version") : null;
-    further.putAll(output.further());
+    Object expectedVersion = hasVersion ? extraFields.remove("version") : null;
+    extraFields.putAll(output.extraFields());
     boolean isAnswer =
         hasVersion
-            ? VERSION_ANSWERS.contains(output.error())
+            ? VERSIONED_PUT_ERRORS.contains(output.error())
             : output.error().isEmpty()
-                || (ABSENT.matcher(output.error()).matches()
+                || (KEY_NOT_FOUND.matcher(output.error()).matches()
                     && (f.equals("get") || f.equals("read")));
     if (type == Op.Type.OK && !isAnswer) {
       firstError = errors++ == 0 ? output.error() : firstError;
       type = Op.Type.INFO;
     }
-    if (names.isForOwnModel()) {
-      if (parts.get("input") instanceof Map<?, ?> input) {
-        input.keySet().forEach(name -> further.remove(String.valueOf(name)));
+    if (names.isForCustomModel()) {
+      if (knownFields.get("input") instanceof Map<?, ?> input) {
+        input.keySet().forEach(name -> extraFields.remove(String.valueOf(name)));
       }
-      output.further().keySet().forEach(further::remove);
+      output.extraFields().keySet().forEach(extraFields::remove);
       return new Exchange(
           f,
-          hasWholeInput ? parts.get("input") : argument,
-          wholeResult(parts, beside, result),
+          hasWholeInput ? knownFields.get("input") : argument,
+          wholeResult(knownFields, outcomeFields, result),
           type);
     }
     if (hasVersion) {
-      Object found = Objects.requireNonNullElse(further.remove("version"), 0);
+      Object returnedVersion = Objects.requireNonNullElse(extraFields.remove("version"), 0);
       return f.equals("put")
           ? new Exchange(
               f,
-              Arrays.asList(expected, argument),
+              Arrays.asList(expectedVersion, argument),
               output.error().isEmpty() ? "OK" : output.error(),
               type)
-          : new Exchange(f, null, Arrays.asList(found, result), type);
+          : new Exchange(f, null, Arrays.asList(returnedVersion, result), type);
     }
     if (f.equals("cas")) {
-      boolean isRefused = !output.flag().orElse(!Boolean.FALSE.equals(result));
+      boolean isRefused = !output.successFlag().orElse(!Boolean.FALSE.equals(result));
       return new Exchange(
           f, argument, argument, type == Op.Type.OK && isRefused ? Op.Type.FAIL : type);
     }
-    if (type == Op.Type.OK && output.flag().isPresent()) {
-      if (output.flag().get()) {
-        confirmed.add(f);
+    if (type == Op.Type.OK && output.successFlag().isPresent()) {
+      if (output.successFlag().get()) {
+        confirmedNames.add(f);
       } else {
-        unconfirmed.computeIfAbsent(f, unused -> new ArrayList<>()).add(records.size());
+        unconfirmed.computeIfAbsent(f, unused -> new ArrayList<>()).add(historyBuilder.size());
       }
     }
     return new Exchange(f, argument, result, type);
   }
 
-  private static boolean hasFurtherFields(
-      @Nullable Object input, Map<String, @Nullable Object> further) {
+  private static boolean hasExtraFields(
+      @Nullable Object input, Map<String, @Nullable Object> extraFields) {
     return input instanceof Map<?, ?> fields
-        && fields.keySet().stream().map(String::valueOf).anyMatch(further::containsKey);
+        && fields.keySet().stream().map(String::valueOf).anyMatch(extraFields::containsKey);
   }
 
   /**
-   * The output as it was recorded, with a flag such as {@code ok} that stands beside it; only the
-   * value if that is all.
+   * Returns the output as recorded, merged with the record's own flags such as {@code ok}. A single
+   * field is returned as its bare value.
    *
-   * @param plain the result for built-in models
+   * @param builtInResult the result for built-in models
    */
   private static @Nullable Object wholeResult(
-      Map<String, @Nullable Object> parts,
-      Map<String, @Nullable Object> beside,
-      @Nullable Object plain) {
+      Map<String, @Nullable Object> knownFields,
+      Map<String, @Nullable Object> outcomeFields,
+      @Nullable Object builtInResult) {
     Map<String, @Nullable Object> fields = new LinkedHashMap<>();
-    if (!parts.containsKey("result") && parts.get("output") instanceof Map<?, ?> output) {
-      put(output, fields);
+    if (!knownFields.containsKey("result")
+        && knownFields.get("output") instanceof Map<?, ?> output) {
+      putAllAbsent(output, fields);
     } else {
-      fields.put("value", plain);
+      fields.put("value", builtInResult);
     }
-    beside.forEach((name, value) -> {
-      if (RecordedOutput.isFlag(name)) {
+    outcomeFields.forEach((name, value) -> {
+      if (RecordedOutput.isSuccessFlag(name)) {
         fields.putIfAbsent(name, value);
       }
     });
     return fields.size() > 1 ? fields : fields.isEmpty() ? null : fields.values().iterator().next();
   }
 
-  /** The argument; that of a compare-and-set may be in two fields. */
+  /** Returns the argument; a compare-and-set may have its argument in two fields. */
   private static @Nullable Object argument(
-      String f, @Nullable Object value, Map<String, @Nullable Object> further) {
+      String f, @Nullable Object value, Map<String, @Nullable Object> extraFields) {
     if (!f.equals("cas")) {
-      return value == null ? further.remove("arg1") : value;
+      return value == null ? extraFields.remove("arg1") : value;
     }
-    for (List<String> both : value instanceof List ? List.<List<String>>of() : SWAPS) {
-      boolean isValue = both.getLast().equals("value");
-      if (further.containsKey(both.getFirst())
-          && (isValue || further.containsKey(both.getLast()))) {
+    for (List<String> namePair :
+        value instanceof List ? List.<List<String>>of() : CAS_ARGUMENT_NAMES) {
+      boolean isValue = namePair.getLast().equals("value");
+      if (extraFields.containsKey(namePair.getFirst())
+          && (isValue || extraFields.containsKey(namePair.getLast()))) {
         return Arrays.asList(
-            further.remove(both.getFirst()), isValue ? value : further.remove(both.getLast()));
+            extraFields.remove(namePair.getFirst()),
+            isValue ? value : extraFields.remove(namePair.getLast()));
       }
     }
     return value;
@@ -283,7 +302,7 @@ public final class OperationRecordParser {
 
   private void scaleTimes() {
     try {
-      records.scaleTimes(TimestampParser.NANOS_PER_SECOND);
+      historyBuilder.scaleTimes(TimestampParser.NANOS_PER_SECOND);
     } catch (ArithmeticException e) {
       throw new IllegalArgumentException(
           "this time has a fraction, so it is in seconds, but those before it are in nanoseconds",
@@ -291,7 +310,10 @@ public final class OperationRecordParser {
     }
   }
 
-  /** Whether there is no time, or the end of time, with which recorders say that none came. */
+  /**
+   * Whether the time is absent, or is the huge value that recorders write for an operation that
+   * never returned.
+   */
   private static boolean isMissing(@Nullable Object time) {
     return time == null
         || (time instanceof String text && (text.isBlank() || text.equals("" + Long.MAX_VALUE)))
@@ -309,7 +331,7 @@ public final class OperationRecordParser {
   }
 
   private int process(@Nullable Object value) {
-    // Some recorders write all numbers with a point.
+    // Some recorders write all numbers with a decimal point.
     boolean isWhole =
         value instanceof Integer
             || value instanceof Long
@@ -331,37 +353,38 @@ public final class OperationRecordParser {
   /**
    * Returns the fields of a record by their meaning, including those inside its input.
    *
-   * @param further receives the fields without a meaning
+   * @param extraFields receives the fields without a meaning
    */
-  private Map<String, @Nullable Object> parts(
-      Map<String, @Nullable Object> record, Map<String, @Nullable Object> further) {
-    Map<String, @Nullable Object> parts = new HashMap<>();
+  private Map<String, @Nullable Object> knownFields(
+      Map<String, @Nullable Object> record, Map<String, @Nullable Object> extraFields) {
+    Map<String, @Nullable Object> knownFields = new HashMap<>();
     Map<String, @Nullable Object> flat = new LinkedHashMap<>();
     record.forEach((name, value) -> {
-      switch (names.timeOf(name)) {
+      switch (names.operationFieldOf(name)) {
         case "input" -> {
-          parts.put("input", value);
-          put(
+          knownFields.put("input", value);
+          putAllAbsent(
               value instanceof Map<?, ?> map ? map : Map.of("value", value == null ? "" : value),
               flat);
         }
-        case "output", "call", "return", "result" -> parts.put(names.timeOf(name), value);
+        case "output", "call", "return", "result" ->
+            knownFields.put(names.operationFieldOf(name), value);
         default -> flat.put(name, value);
       }
     });
-    Map<String, String> meanings = names.partsOf(new ArrayList<>(flat.keySet()));
+    Map<String, String> meanings = names.resolveFields(new ArrayList<>(flat.keySet()));
     flat.forEach((name, value) -> {
       String part = meanings.get(name);
       if (part != null) {
-        parts.put(part, value);
+        knownFields.put(part, value);
       } else {
-        further.put(name, value);
+        extraFields.put(name, value);
       }
     });
-    return parts;
+    return knownFields;
   }
 
-  private static void put(Map<?, ?> from, Map<String, @Nullable Object> into) {
+  private static void putAllAbsent(Map<?, ?> from, Map<String, @Nullable Object> into) {
     from.forEach((name, value) -> into.putIfAbsent(String.valueOf(name), value));
   }
 }

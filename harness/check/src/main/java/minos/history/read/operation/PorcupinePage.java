@@ -25,13 +25,13 @@ public final class PorcupinePage {
   }
 
   /**
-   * Converts the data of a page to records as porcupine's {@code Operation} has them.
+   * Converts the data of a page to records with the fields of porcupine's {@code Operation}.
    *
-   * @param usual translates the recorder's name of an operation
-   * @throws IllegalArgumentException if the data or a description has another form
+   * @param toStandardName translates the recorder's name of an operation
+   * @throws IllegalArgumentException if the data or a description has an unexpected form
    */
   public static List<Map<String, @Nullable Object>> records(
-      @Nullable Object data, UnaryOperator<String> usual) {
+      @Nullable Object data, UnaryOperator<String> toStandardName) {
     // Before version 1.0, the data were the partitions alone.
     List<?> partitions = list(data instanceof Map<?, ?> map ? map.get("Partitions") : data);
     List<Map<String, @Nullable Object>> records = new ArrayList<>();
@@ -41,7 +41,7 @@ public final class PorcupinePage {
             OperationDescription.parse(
                 String.valueOf(field(operation, "Description")),
                 partitions.size() == 1 ? null : at,
-                usual);
+                toStandardName);
         record.put("ClientId", field(operation, "ClientId"));
         record.put("Call", field(operation, "Start"));
         record.put("Return", field(operation, "End"));

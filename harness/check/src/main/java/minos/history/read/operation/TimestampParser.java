@@ -22,7 +22,7 @@ final class TimestampParser {
    * Treats all times as seconds as soon as one has a fraction; returns whether that has just
    * changed, so that earlier times must be converted, too.
    */
-  boolean becomeSeconds(@Nullable Object... times) {
+  boolean switchToSecondsIfFractional(@Nullable Object... times) {
     boolean before = areSeconds;
     for (Object time : times) {
       areSeconds |= time instanceof Double number && number % 1 != 0;
@@ -33,17 +33,17 @@ final class TimestampParser {
   /** Converts a time to nanoseconds since an arbitrary moment; empty if the value is not a time. */
   OptionalLong nanos(@Nullable Object time) {
     return switch (time) {
-      case Integer number -> whole(number.longValue());
-      case Long number -> whole(number);
+      case Integer number -> integerToNanos(number.longValue());
+      case Long number -> integerToNanos(number);
       case Double number when Math.abs(number) < (areSeconds ? SECONDS_MAX : 9e18) ->
           OptionalLong.of(Math.round(areSeconds ? number * NANOS_PER_SECOND : number));
-      case String text when text.matches("-?[0-9]{1,18}") -> whole(Long.parseLong(text));
-      case String text -> ofDate(text);
+      case String text when text.matches("-?[0-9]{1,18}") -> integerToNanos(Long.parseLong(text));
+      case String text -> dateToNanos(text);
       case null, default -> OptionalLong.empty();
     };
   }
 
-  private OptionalLong whole(long number) {
+  private OptionalLong integerToNanos(long number) {
     if (!areSeconds) {
       return OptionalLong.of(number);
     }
@@ -52,7 +52,7 @@ final class TimestampParser {
         : OptionalLong.empty();
   }
 
-  private static OptionalLong ofDate(String text) {
+  private static OptionalLong dateToNanos(String text) {
     try {
       Instant instant = OffsetDateTime.parse(text.strip().replace(' ', 'T')).toInstant();
       return OptionalLong.of(

@@ -9,51 +9,58 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import minos.history.Op;
-import minos.history.read.operation.OperationHistoryBuilder.Recorded;
+import minos.history.read.operation.OperationHistoryBuilder.TimedOperation;
 
 /**
- * Operations that begin at the very time at which the previous one of their client ends, as with
- * times in milliseconds.
+ * Operations that start exactly when the previous operation of the same client ends, which happens
+ * with times in milliseconds.
  *
- * <p>Such a pair is in order, but concurrent with all else at that time. One sequence of events can
- * say that for one client only: the invocations of others, then its own events, then the
- * completions of others.
+ * <p>The two operations are ordered, but concurrent with everything else at that time. A sequence
+ * of events can express that for only one client: first the invocations of other clients, then that
+ * client's events, then the completions of other clients.
  *
- * @param ordered by time, the client whose events keep their order then
- * @param unordered the number of pairs of further clients
+ * @param orderedClientByTime for each time, the client whose events keep their order
+ * @param unorderedPairs the number of such pairs of other clients, which lose their order
  */
-record TouchingOperations(Map<Long, Integer> ordered, int unordered) {
-  static final Comparator<Recorded> BY_TIME =
-      Comparator.comparingLong(Recorded::call).thenComparingLong(Recorded::end);
+record TouchingOperations(Map<Long, Integer> orderedClientByTime, int unorderedPairs) {
+  static final Comparator<TimedOperation> BY_TIME =
+      Comparator.comparingLong(TimedOperation::call).thenComparingLong(TimedOperation::end);
 
-  static TouchingOperations of(List<Recorded> operations) {
-    Map<Integer, List<Recorded>> byClient =
+  static TouchingOperations of(List<TimedOperation> operations) {
+    Map<Integer, List<TimedOperation>> byClient =
         operations.stream()
-            .filter(operation -> operation.said().type() != Op.Type.INFO)
+            .filter(operation -> operation.exchange().type() != Op.Type.INFO)
             .sorted(BY_TIME)
-            .collect(Collectors.groupingBy(Recorded::process, TreeMap::new, Collectors.toList()));
-    Map<Long, Integer> ordered = new HashMap<>();
-    int unordered = 0;
-    for (List<Recorded> own : byClient.values()) {
-      for (int at = isSequential(own) ? 1 : own.size(); at < own.size(); at++) {
-        Recorded next = own.get(at);
-        if (own.get(at - 1).end() == next.call()
-            && ordered.computeIfAbsent(next.call(), time -> next.process()) != next.process()) {
-          unordered++;
+            .collect(
+                Collectors.groupingBy(TimedOperation::process, TreeMap::new, Collectors.toList()));
+    Map<Long, Integer> orderedClientByTime = new HashMap<>();
+    int unorderedPairs = 0;
+    for (List<TimedOperation> clientOperations : byClient.values()) {
+      for (int at = isSequential(clientOperations) ? 1 : clientOperations.size();
+          at < clientOperations.size();
+          at++) {
+        TimedOperation next = clientOperations.get(at);
+        if (clientOperations.get(at - 1).end() == next.call()
+            && orderedClientByTime.computeIfAbsent(next.call(), time -> next.process())
+                != next.process()) {
+          unorderedPairs++;
         }
       }
     }
-    return new TouchingOperations(ordered, unordered);
+    return new TouchingOperations(orderedClientByTime, unorderedPairs);
   }
 
-  /** Some recorders give all their clients the same number. */
-  private static boolean isSequential(List<Recorded> own) {
-    return IntStream.range(1, own.size())
-        .allMatch(at -> own.get(at - 1).end() <= own.get(at).call());
+  /**
+   * Whether a client's operations never overlap. They can overlap, because some recorders give all
+   * clients the same number.
+   */
+  private static boolean isSequential(List<TimedOperation> clientOperations) {
+    return IntStream.range(1, clientOperations.size())
+        .allMatch(at -> clientOperations.get(at - 1).end() <= clientOperations.get(at).call());
   }
 
-  boolean keepsOrder(Recorded operation, long time) {
-    return operation.said().type() != Op.Type.INFO
-        && Objects.equals(ordered.get(time), operation.process());
+  boolean keepsOrder(TimedOperation operation, long time) {
+    return operation.exchange().type() != Op.Type.INFO
+        && Objects.equals(orderedClientByTime.get(time), operation.process());
   }
 }

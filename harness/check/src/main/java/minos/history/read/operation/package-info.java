@@ -1,6 +1,6 @@
 /**
- * Converts records of whole operations, with a start and an end time, to events: those of
- * porcupine's users, of its HTML page, and of etcd's robustness tests. Read {@link
+ * Converts records of whole operations, with a start and an end time, to events. The records come
+ * from porcupine's users, its HTML page, or etcd's robustness tests. Read {@link
  * minos.history.read.operation.OperationRecordParser} first.
  */
 @NullMarked

@@ -7,7 +7,7 @@ import java.io.InputStream;
 import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
 
-/** Reads whole numbers and texts of a binary file, and counts the bytes for messages. */
+/** Reads integers and strings from a binary file, and tracks the offset for messages. */
 final class BinaryInput {
   private final DataInputStream in;
   private final ByteOrder order;
@@ -24,29 +24,31 @@ final class BinaryInput {
   }
 
   /** The next byte; -1 at the end. */
-  int next() throws IOException {
+  int readByte() throws IOException {
     int next = in.read();
     offset += next < 0 ? 0 : 1;
     return next;
   }
 
   /**
+   * Reads a 64-bit integer.
+   *
    * @throws EOFException if the input ends before or within the number
    */
-  long number() throws IOException {
+  long readLong() throws IOException {
     long number = in.readLong();
     offset += Long.BYTES;
     return order == ByteOrder.LITTLE_ENDIAN ? Long.reverseBytes(number) : number;
   }
 
   /** Reads a byte that is 0 or 1. */
-  boolean truth() throws IOException {
+  boolean readBoolean() throws IOException {
     offset++;
     return in.readByte() != 0;
   }
 
-  /** Reads a text of that many bytes. */
-  String text(int length) throws IOException {
+  /** Reads a UTF-8 string with the given length in bytes. */
+  String readString(int length) throws IOException {
     byte[] bytes = new byte[length];
     in.readFully(bytes);
     offset += length;

@@ -15,17 +15,17 @@ import minos.history.read.event.InvalidInputHandler;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads the logs of Cobra, one for each client: records that begin with a letter, followed by
- * numbers of 64 bits, the highest first. {@code S} and {@code C} begin and commit a transaction;
- * {@code W} writes (write, key, value), and {@code R} reads (transaction and write that it read
- * from, key, value). Every write has a number of its own, which stands for its value here.
+ * Reads the logs of Cobra, one for each client. A record is a letter followed by big-endian 64-bit
+ * numbers. {@code S} and {@code C} start and commit a transaction; {@code W} is a write (write id,
+ * key, value), and {@code R} is a read (the ids of the transaction and write that it read from,
+ * key, value). Every write has a unique id, which this reader uses as its value.
  */
 public final class CobraLogReader {
   /**
    * The numbers that a read records instead of a transaction and a write if it found the initial
    * value, or nothing.
    */
-  private static final List<Long> INITIAL = List.of(0xbebeebeeL, 0xdeadbeefL);
+  private static final List<Long> INITIAL_VALUE_IDS = List.of(0xbebeebeeL, 0xdeadbeefL);
 
   private static final char NEXT_CLIENT = '\n';
 
@@ -33,7 +33,7 @@ public final class CobraLogReader {
   private final InvalidInputHandler problems;
   private final SessionHistoryBuilder transactions = new SessionHistoryBuilder();
   private long session;
-  private @Nullable List<List<@Nullable Object>> open;
+  private @Nullable List<List<@Nullable Object>> openTransaction;
 
   private CobraLogReader(InputStream in, InvalidInputHandler problems) {
     this.in = new BinaryInput(in, ByteOrder.BIG_ENDIAN);
@@ -41,16 +41,17 @@ public final class CobraLogReader {
   }
 
   /** Whether a file begins with a whole transaction. */
-  public static boolean isFormat(byte[] begin) {
-    if (begin.length == 0 || begin[0] != 'S') {
+  public static boolean isFormat(byte[] firstBytes) {
+    if (firstBytes.length == 0 || firstBytes[0] != 'S') {
       return false;
     }
     CobraLogReader reader =
-        new CobraLogReader(new ByteArrayInputStream(begin), new InvalidInputHandler("", false));
+        new CobraLogReader(
+            new ByteArrayInputStream(firstBytes), new InvalidInputHandler("", false));
     try {
       reader.read();
     } catch (EOFException e) {
-      // The rest is not in the beginning.
+      // Expected: only the first bytes of the file are given.
     } catch (IOException | MalformedHistoryException e) {
       return false;
     }
@@ -64,42 +65,43 @@ public final class CobraLogReader {
     try {
       reader.read();
     } catch (EOFException e) {
-      problems.endsEarly(
+      problems.reportEarlyEnd(
           reader.malformed("the file ends too early; its last record is left out"),
           reader.transactions.size() > 0);
     }
     reader.endSession();
-    return reader.transactions.columns();
+    return reader.transactions.build();
   }
 
   private void read() throws IOException, MalformedHistoryException {
-    for (int letter = in.next(); letter >= 0; letter = in.next()) {
+    for (int letter = in.readByte(); letter >= 0; letter = in.readByte()) {
       switch (letter) {
         case 'S' -> {
-          long unused = in.number();
-          if (open != null) {
+          long unused = in.readLong();
+          if (openTransaction != null) {
             throw malformed("a transaction begins within another");
           }
-          open = new ArrayList<>();
+          openTransaction = new ArrayList<>();
         }
         case 'C' -> {
-          long unused = in.number();
+          long unused = in.readLong();
           transactions.add(session, steps(), true);
-          open = null;
+          openTransaction = null;
         }
         case 'W' -> {
-          long write = in.number();
-          long key = in.number();
-          long unused = in.number();
-          steps().add(Arrays.asList("w", key, write));
+          long writeId = in.readLong();
+          long key = in.readLong();
+          long unused = in.readLong();
+          steps().add(Arrays.asList("w", key, writeId));
         }
         case 'R' -> {
-          long transaction = in.number();
-          long write = in.number();
-          long key = in.number();
-          long unused = in.number();
-          boolean isInitial = INITIAL.contains(transaction) && INITIAL.contains(write);
-          steps().add(Arrays.asList("r", key, isInitial ? null : (Object) write));
+          long transaction = in.readLong();
+          long writeId = in.readLong();
+          long key = in.readLong();
+          long unused = in.readLong();
+          boolean isInitial =
+              INITIAL_VALUE_IDS.contains(transaction) && INITIAL_VALUE_IDS.contains(writeId);
+          steps().add(Arrays.asList("r", key, isInitial ? null : (Object) writeId));
         }
         case NEXT_CLIENT -> endSession();
         default -> throw malformed("unknown record " + letter);
@@ -109,18 +111,18 @@ public final class CobraLogReader {
 
   /** Ends the session of a client; if a transaction has no commit, its outcome is unknown. */
   private void endSession() {
-    if (open != null) {
-      transactions.add(session, open, Op.Type.INFO);
-      open = null;
+    if (openTransaction != null) {
+      transactions.add(session, openTransaction, Op.Type.INFO);
+      openTransaction = null;
     }
     session++;
   }
 
   private List<List<@Nullable Object>> steps() throws MalformedHistoryException {
-    if (open == null) {
+    if (openTransaction == null) {
       throw malformed("a record outside of a transaction");
     }
-    return open;
+    return openTransaction;
   }
 
   private MalformedHistoryException malformed(String what) {

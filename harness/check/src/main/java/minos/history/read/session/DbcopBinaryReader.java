@@ -14,13 +14,13 @@ import minos.history.read.event.InvalidInputHandler;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads dbcop's {@code history.bincode}: five numbers about the test, three texts (the database and
- * the time of the run), and sessions of transactions with reads and writes. All registers hold 0 at
- * first. Each list and text begins with its length; numbers have 64 bits, the lowest first.
+ * Reads dbcop's {@code history.bincode}: five numbers about the test, three strings (the database
+ * and the time of the run), and sessions of transactions with reads and writes. All registers
+ * initially hold 0. Lists and strings are length-prefixed; numbers are 64-bit little-endian.
  */
 public final class DbcopBinaryReader {
-  private static final int PARAMETERS = 5;
-  private static final int TEXT_MAX = 1000;
+  private static final int HEADER_NUMBER_COUNT = 5;
+  private static final int STRING_BYTES_MAX = 1000;
 
   private final BinaryInput in;
   private final InvalidInputHandler problems;
@@ -31,28 +31,33 @@ public final class DbcopBinaryReader {
     this.problems = problems;
   }
 
-  /** Whether a file begins with the header: numbers, then a text and two dates. */
-  public static boolean isFormat(byte[] begin) {
+  /** Whether a file begins with the header: numbers, then a string and two dates. */
+  public static boolean isFormat(byte[] firstBytes) {
     try {
-      return hasHeader(new BinaryInput(new ByteArrayInputStream(begin), ByteOrder.LITTLE_ENDIAN));
+      return tryReadHeader(
+          new BinaryInput(new ByteArrayInputStream(firstBytes), ByteOrder.LITTLE_ENDIAN));
     } catch (IOException e) {
       return false;
     }
   }
 
-  private static boolean hasHeader(BinaryInput in) throws IOException {
-    for (int i = 0; i < PARAMETERS; i++) {
-      long number = in.number();
+  private static boolean tryReadHeader(BinaryInput in) throws IOException {
+    for (int i = 0; i < HEADER_NUMBER_COUNT; i++) {
+      long number = in.readLong();
       if (number < 0 || number > Integer.MAX_VALUE) {
         return false;
       }
     }
-    return hasText(in, "(?s).*") && hasText(in, "\\d{4}-\\d\\d-.*") && hasText(in, "\\d{4}-.*");
+    return tryReadString(in, "(?s).*")
+        && tryReadString(in, "\\d{4}-\\d\\d-.*")
+        && tryReadString(in, "\\d{4}-.*");
   }
 
-  private static boolean hasText(BinaryInput in, String pattern) throws IOException {
-    long length = in.number();
-    return length >= 0 && length <= TEXT_MAX && in.text((int) length).matches(pattern);
+  private static boolean tryReadString(BinaryInput in, String pattern) throws IOException {
+    long length = in.readLong();
+    return length >= 0
+        && length <= STRING_BYTES_MAX
+        && in.readString((int) length).matches(pattern);
   }
 
   public static HistoryAssembler load(InputStream in, InvalidInputHandler problems)
@@ -61,7 +66,7 @@ public final class DbcopBinaryReader {
     try {
       reader.read();
     } catch (EOFException e) {
-      problems.endsEarly(
+      problems.reportEarlyEnd(
           new MalformedHistoryException(
               problems.file(),
               1,
@@ -69,42 +74,42 @@ public final class DbcopBinaryReader {
               "the file ends too early; its last transaction is left out if it is truncated"),
           reader.transactions.size() > 0);
     }
-    reader.transactions.readZeroAsInitial();
-    return reader.transactions.columns();
+    reader.transactions.treatZeroAsInitial();
+    return reader.transactions.build();
   }
 
   private void read() throws IOException, MalformedHistoryException {
-    if (!hasHeader(in)) {
+    if (!tryReadHeader(in)) {
       throw malformed("not a binary history of dbcop");
     }
-    long sessions = length();
+    long sessions = readLength();
     for (long session = 0; session < sessions; session++) {
-      long count = length();
+      long count = readLength();
       for (long i = 0; i < count; i++) {
-        transaction(session);
+        readTransaction(session);
       }
     }
-    if (in.next() >= 0) {
+    if (in.readByte() >= 0) {
       throw malformed("more follows after the last session");
     }
   }
 
-  private void transaction(long session) throws IOException, MalformedHistoryException {
+  private void readTransaction(long session) throws IOException, MalformedHistoryException {
     List<List<@Nullable Object>> steps = new ArrayList<>();
-    long events = length();
+    long events = readLength();
     for (long i = 0; i < events; i++) {
-      boolean isWrite = in.truth();
-      long register = in.number();
-      long value = in.number();
-      if (in.truth()) {
+      boolean isWrite = in.readBoolean();
+      long register = in.readLong();
+      long value = in.readLong();
+      if (in.readBoolean()) {
         steps.add(Arrays.asList(isWrite ? "w" : "r", register, value));
       }
     }
-    transactions.add(session, steps, in.truth());
+    transactions.add(session, steps, in.readBoolean());
   }
 
-  private long length() throws IOException, MalformedHistoryException {
-    long length = in.number();
+  private long readLength() throws IOException, MalformedHistoryException {
+    long length = in.readLong();
     if (length < 0 || length > Integer.MAX_VALUE) {
       throw malformed("a list of %,d elements".formatted(length));
     }

@@ -19,23 +19,29 @@ public final class SessionHistoryBuilder {
   private final Map<Long, List<Recorded>> sessions = new TreeMap<>();
 
   /**
-   * @param steps such as {@code ["w", "x", 3]} and {@code ["r", "x", null]}
+   * A recorded transaction.
+   *
+   * @param steps its reads and writes, such as {@code ["w", "x", 3]} and {@code ["r", "x", null]}
    */
-  private record Recorded(List<List<@Nullable Object>> steps, Op.Type end) {}
+  private record Recorded(List<List<@Nullable Object>> steps, Op.Type outcome) {}
 
   void add(long session, List<List<@Nullable Object>> steps, boolean isCommitted) {
     add(session, steps, isCommitted ? Op.Type.OK : Op.Type.FAIL);
   }
 
   /**
-   * @param end {@link Op.Type#INFO} only for the last transaction of a session
+   * Appends a transaction to a session.
+   *
+   * @param outcome may be {@link Op.Type#INFO} only for the last transaction of a session
    */
-  void add(long session, List<List<@Nullable Object>> steps, Op.Type end) {
-    sessions.computeIfAbsent(session, unused -> new ArrayList<>()).add(new Recorded(steps, end));
+  void add(long session, List<List<@Nullable Object>> steps, Op.Type outcome) {
+    sessions
+        .computeIfAbsent(session, unused -> new ArrayList<>())
+        .add(new Recorded(steps, outcome));
   }
 
-  /** Lets a read of 0 find the initial value, unless 0 was written to its key. */
-  public void readZeroAsInitial() {
+  /** Treats a read of 0 as a read of the initial value, unless 0 was written to its key. */
+  public void treatZeroAsInitial() {
     List<List<@Nullable Object>> zeros =
         sessions.values().stream()
             .flatMap(List::stream)
@@ -56,17 +62,17 @@ public final class SessionHistoryBuilder {
     return sessions.values().stream().mapToInt(List::size).sum();
   }
 
-  public HistoryAssembler columns() {
+  public HistoryAssembler build() {
     HistoryAssembler columns = new HistoryAssembler();
     columns.builder().markWithoutRealTime();
     int longest = sessions.values().stream().mapToInt(List::size).max().orElse(0);
-    for (int place = 0; place < longest; place++) {
+    for (int position = 0; position < longest; position++) {
       int process = 0;
       for (List<Recorded> session : sessions.values()) {
-        if (place < session.size()) {
-          Recorded transaction = session.get(place);
+        if (position < session.size()) {
+          Recorded transaction = session.get(position);
           add(columns, process, Op.Type.INVOKE, transaction);
-          add(columns, process, transaction.end(), transaction);
+          add(columns, process, transaction.outcome(), transaction);
         }
         process++;
       }

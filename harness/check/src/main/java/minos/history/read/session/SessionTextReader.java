@@ -32,7 +32,7 @@ public final class SessionTextReader {
   private static final long ABORTED = -1;
 
   private final SessionHistoryBuilder transactions = new SessionHistoryBuilder();
-  private final Map<Long, Long> sessionOf = new LinkedHashMap<>();
+  private final Map<Long, Long> sessionByTransaction = new LinkedHashMap<>();
   private final Map<Long, List<List<@Nullable Object>>> accesses = new LinkedHashMap<>();
 
   private final InvalidInputHandler problems;
@@ -43,9 +43,9 @@ public final class SessionTextReader {
   }
 
   /** Whether a text is in one of these formats, according to its beginning. */
-  public static boolean isFormat(byte[] begin) {
+  public static boolean isFormat(byte[] firstBytes) {
     String first =
-        new String(begin, StandardCharsets.UTF_8)
+        new String(firstBytes, StandardCharsets.UTF_8)
             .lines()
             .map(String::strip)
             .filter(line -> !line.isEmpty() && !line.startsWith("//") && !line.startsWith("#"))
@@ -64,28 +64,28 @@ public final class SessionTextReader {
       reader.read(line.strip(), ++number);
     }
     reader.addAccesses();
-    reader.transactions.readZeroAsInitial();
-    return reader.transactions.columns();
+    reader.transactions.treatZeroAsInitial();
+    return reader.transactions.build();
   }
 
   private void read(String line, long number) throws MalformedHistoryException {
     Matcher access = ACCESS.matcher(line);
     if (access.matches()) {
-      access(access);
+      collectAccess(access);
     } else if (line.matches("-+")) {
       session++;
     } else if (line.startsWith("[")) {
-      transactions(line, number);
+      parseTransactions(line, number);
     } else if (!line.isEmpty() && !line.startsWith("//") && !line.startsWith("#")) {
       throw malformed(number);
     }
   }
 
-  private void access(Matcher access) {
+  private void collectAccess(Matcher access) {
     long key = Long.parseLong(access.group(2));
     long value = Long.parseLong(access.group(3));
     long transaction = Long.parseLong(access.group(5));
-    sessionOf.put(transaction, Long.parseLong(access.group(4)));
+    sessionByTransaction.put(transaction, Long.parseLong(access.group(4)));
     accesses
         .computeIfAbsent(transaction, unused -> new ArrayList<>())
         .add(Arrays.asList(access.group(1), key, value));
@@ -96,11 +96,11 @@ public final class SessionTextReader {
     for (Map.Entry<Long, List<List<@Nullable Object>>> transaction : accesses.entrySet()) {
       long number = transaction.getKey();
       transactions.add(
-          sessionOf.getOrDefault(number, 0L), transaction.getValue(), number != ABORTED);
+          sessionByTransaction.getOrDefault(number, 0L), transaction.getValue(), number != ABORTED);
     }
   }
 
-  private void transactions(String line, long number) throws MalformedHistoryException {
+  private void parseTransactions(String line, long number) throws MalformedHistoryException {
     Matcher transaction = TRANSACTION.matcher(line);
     int at = 0;
     while (at < line.length()) {

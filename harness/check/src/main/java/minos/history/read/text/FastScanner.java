@@ -6,9 +6,9 @@ import minos.history.Op;
 import minos.history.Values;
 
 /**
- * Reads the most common values directly from bytes: ASCII texts without escapes, and whole numbers
- * of up to 18 digits. For anything else {@link #plain} becomes false, and a slower parser has to
- * read the op again.
+ * Reads the most common values directly from bytes: ASCII strings without escapes, and integers of
+ * up to 18 digits. For anything else {@link #plain} becomes false, and a slower parser has to read
+ * the op again.
  */
 public final class FastScanner {
   /** The result for a value that could not be read; {@link #plain} is false then. */
@@ -17,7 +17,7 @@ public final class FastScanner {
   /** How deep lists may be nested: a transaction has steps, and a step may have read a list. */
   public static final int DEPTH_MAX = 4;
 
-  /** A bit for each usual field of an event. */
+  /** A bit for each standard field of an event. */
   public static final int INDEX = 1;
 
   public static final int TIME = 2;
@@ -29,7 +29,7 @@ public final class FastScanner {
   public static final int REQUIRED = PROCESS | TYPE | F;
 
   private static final int DIGITS_MAX = 18;
-  private static final int ELEMENTS_MIN = 64;
+  private static final int INITIAL_CAPACITY = 64;
 
   /** The result of parsing an op. */
   public enum Outcome {
@@ -41,48 +41,48 @@ public final class FastScanner {
   }
 
   final Values values;
-  private final Texts texts;
+  private final StringCache stringCache;
   public byte[] bytes = {};
   public int at;
   public int end;
   public boolean plain;
 
-  /** The elements of the lists that are being read: those of an inner list are the last ones. */
-  private int[] elements = new int[ELEMENTS_MIN];
+  /** A stack of the elements of the lists being read; the innermost list is on top. */
+  private int[] elements = new int[INITIAL_CAPACITY];
 
-  private int size;
+  private int elementCount;
 
   public FastScanner(Values values) {
     this.values = values;
-    this.texts = new Texts(values);
+    this.stringCache = new StringCache(values);
   }
 
-  public void begin(byte[] from, int first, int last) {
+  public void reset(byte[] from, int first, int last) {
     bytes = from;
     at = first;
     end = last;
     plain = true;
-    size = 0;
+    elementCount = 0;
   }
 
   /** Whether the next byte is the expected one. */
-  public boolean is(char expected) {
+  public boolean nextIs(char expected) {
     return at < end && bytes[at] == expected;
   }
 
-  public void take(char expected) {
-    plain &= is(expected);
+  public void expect(char expected) {
+    plain &= nextIs(expected);
     at++;
   }
 
-  public void blanks() {
-    while (is(' ')) {
+  public void skipBlanks() {
+    while (nextIs(' ')) {
       at++;
     }
   }
 
   /** Reads a word if it comes next. */
-  public boolean taken(String word) {
+  public boolean tryConsume(String word) {
     int length = word.length();
     if (at + length > end) {
       return false;
@@ -96,45 +96,46 @@ public final class FastScanner {
     return true;
   }
 
-  /** Reads the name of a usual field; returns its bit, or 0 if none comes next. */
+  /** Reads the name of a standard field; returns its bit, or 0 if no such name comes next. */
   public int fieldName() {
     if (at + 2 >= end) {
       return 0;
     }
     return switch (bytes[at]) {
-      case 'i' -> named("index", INDEX);
-      case 't' -> bytes[at + 1] == 'i' ? named("time", TIME) : named("type", TYPE);
-      case 'p' -> named("process", PROCESS);
-      case 'f' -> named("f", F);
-      case 'k' -> named("key", KEY);
-      case 'v' -> named("value", VALUE);
+      case 'i' -> tryConsumeField("index", INDEX);
+      case 't' ->
+          bytes[at + 1] == 'i' ? tryConsumeField("time", TIME) : tryConsumeField("type", TYPE);
+      case 'p' -> tryConsumeField("process", PROCESS);
+      case 'f' -> tryConsumeField("f", F);
+      case 'k' -> tryConsumeField("key", KEY);
+      case 'v' -> tryConsumeField("value", VALUE);
       default -> 0;
     };
   }
 
-  private int named(String name, int bit) {
-    return taken(name) ? bit : 0;
+  private int tryConsumeField(String name, int bit) {
+    return tryConsume(name) ? bit : 0;
   }
 
   /** Reads the word for the type of an event. */
   public Op.Type type() {
-    if (taken("invoke")) {
+    if (tryConsume("invoke")) {
       return Op.Type.INVOKE;
-    } else if (taken("ok")) {
+    } else if (tryConsume("ok")) {
       return Op.Type.OK;
-    } else if (taken("info")) {
+    } else if (tryConsume("info")) {
       return Op.Type.INFO;
     }
-    plain &= taken("fail");
+    plain &= tryConsume("fail");
     return Op.Type.FAIL;
   }
 
   public int literal(String word, int value) {
-    plain &= taken(word);
+    plain &= tryConsume(word);
     return value;
   }
 
-  public long natural() {
+  public long readUnsigned() {
     int begin = at;
     int next = at;
     long number = 0;
@@ -147,69 +148,70 @@ public final class FastScanner {
     return number;
   }
 
-  /** Reads a whole number, which may be negative. */
+  /** Reads an integer, which may be negative, and returns its value id. */
   public int number() {
-    if (!is('-')) {
-      return values.ofNumber(natural());
+    if (!nextIs('-')) {
+      return values.ofNumber(readUnsigned());
     }
     at++;
-    long number = natural();
+    long number = readUnsigned();
     plain &= number > 0;
     return values.ofNumber(-number);
   }
 
   /** Begins a list; returns what {@link #endList} needs. */
   public int beginList() {
-    return size;
+    return elementCount;
   }
 
   /** Adds an element to the list that was begun last. */
   public void add(int element) {
-    if (size == elements.length) {
-      elements = Arrays.copyOf(elements, 2 * size);
+    if (elementCount == elements.length) {
+      elements = Arrays.copyOf(elements, 2 * elementCount);
     }
-    elements[size++] = element;
+    elements[elementCount++] = element;
   }
 
-  /** Returns the number of the list that was begun last, if all of its elements were read. */
+  /** Ends the innermost list and returns its value id, if all of its elements were read. */
   public int endList(int begin) {
-    int list = plain ? values.ofList(elements, begin, size) : NOT_PLAIN;
-    size = begin;
+    int list = plain ? values.ofList(elements, begin, elementCount) : NOT_PLAIN;
+    elementCount = begin;
     return list;
   }
 
   /** Reads a quoted string. */
   public int string() {
-    take('"');
+    expect('"');
     int begin = at;
     while (at < end && bytes[at] != '"') {
       plain &= bytes[at] >= ' ' && bytes[at] != '\\';
       at++;
     }
     int length = at - begin;
-    take('"');
-    return text(begin, length);
+    expect('"');
+    return internString(begin, length);
   }
 
-  /** Returns the number of the string in a range of bytes. */
-  public int text(int begin, int length) {
-    return plain ? texts.of(bytes, begin, length) : NOT_PLAIN;
+  /** Returns the value id of the string in a range of bytes. */
+  public int internString(int begin, int length) {
+    return plain ? stringCache.of(bytes, begin, length) : NOT_PLAIN;
   }
 
-  /** A cache of strings: maps their bytes to their numbers. */
-  private static final class Texts {
+  /** A cache from the bytes of strings to their value ids. */
+  private static final class StringCache {
     private static final int CAPACITY = 1 << 10;
 
     private final Values values;
-    private final byte[][] known = new byte[CAPACITY][];
-    private final int[] numbers = new int[CAPACITY];
+    private final byte[][] cachedBytes = new byte[CAPACITY][];
+    private final int[] valueIds = new int[CAPACITY];
 
-    Texts(Values values) {
+    StringCache(Values values) {
       this.values = values;
     }
 
     /**
-     * Returns the number of a string; remembers only the last string of each slot, to limit memory.
+     * Returns the value id of a string; remembers only the last string of each slot, to limit
+     * memory.
      */
     int of(byte[] from, int begin, int length) {
       int hash = length;
@@ -217,13 +219,13 @@ public final class FastScanner {
         hash = 31 * hash + from[i];
       }
       int slot = (hash ^ (hash >>> 10)) & (CAPACITY - 1);
-      byte[] here = known[slot];
-      if (here != null && Arrays.equals(here, 0, here.length, from, begin, begin + length)) {
-        return numbers[slot];
+      byte[] cached = cachedBytes[slot];
+      if (cached != null && Arrays.equals(cached, 0, cached.length, from, begin, begin + length)) {
+        return valueIds[slot];
       }
-      known[slot] = Arrays.copyOfRange(from, begin, begin + length);
-      numbers[slot] = values.of(new String(known[slot], StandardCharsets.US_ASCII));
-      return numbers[slot];
+      cachedBytes[slot] = Arrays.copyOfRange(from, begin, begin + length);
+      valueIds[slot] = values.of(new String(cachedBytes[slot], StandardCharsets.US_ASCII));
+      return valueIds[slot];
     }
   }
 }

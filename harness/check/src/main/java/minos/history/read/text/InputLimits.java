@@ -10,13 +10,13 @@ import java.util.Optional;
  * another kind could take all memory before it is refused.
  */
 public final class InputLimits {
-  /** The maximum number of bytes in a line, a text or a cell. */
+  /** The maximum number of bytes in a line, a string or a cell. */
   public static final int BYTES_MAX = 50_000_000;
 
   private static final int JSON_DEPTH_MAX = 1_000;
 
   /** The same limits for JSON. */
-  public static final StreamReadConstraints OF_JSON =
+  public static final StreamReadConstraints JSON_CONSTRAINTS =
       StreamReadConstraints.builder()
           .maxNestingDepth(JSON_DEPTH_MAX)
           .maxStringLength(BYTES_MAX)
@@ -25,18 +25,18 @@ public final class InputLimits {
   private InputLimits() {}
 
   /** Names a limit and what exceeds it: {@code a line of more than 50 MB, the limit}. */
-  static String exceeded(String what) {
+  static String exceededMessage(String what) {
     return what + ", the limit";
   }
 
-  /** Names the limit that JSON exceeds; empty if the error is another one. */
-  public static Optional<String> exceeded(JsonProcessingException e) {
+  /** Names the limit that the JSON exceeds; empty for any other error. */
+  public static Optional<String> exceededMessage(JsonProcessingException e) {
     if (!(e instanceof StreamConstraintsException)) {
       return Optional.empty();
     }
     String message = String.valueOf(e.getOriginalMessage());
     return Optional.of(
-        exceeded(
+        exceededMessage(
             message.contains("nesting")
                 ? "more than %,d nested brackets".formatted(JSON_DEPTH_MAX)
                 : message.startsWith("String")

@@ -14,19 +14,23 @@ public final class LineReader {
   /** Receives the lines of a file in order, without their newlines. */
   public interface LineConsumer {
     /** Called with each line that ends with a newline. */
-    void whole(byte[] bytes, int from, int length) throws IOException, MalformedHistoryException;
+    void acceptLine(byte[] bytes, int from, int length)
+        throws IOException, MalformedHistoryException;
 
     /**
      * Called with the text after the last newline: a line that may be truncated, because its writer
      * was killed.
      */
-    void last(byte[] bytes, int from, int length) throws IOException, MalformedHistoryException;
+    void acceptUnterminatedLine(byte[] bytes, int from, int length)
+        throws IOException, MalformedHistoryException;
   }
 
   /**
-   * @param name for messages
+   * Passes each line of the stream to the consumer.
+   *
+   * @param name the file name to show in messages
    */
-  public static void each(InputStream in, String name, LineConsumer taker)
+  public static void forEachLine(InputStream in, String name, LineConsumer consumer)
       throws IOException, MalformedHistoryException {
     byte[] buffer = new byte[CHUNK_BYTES];
     int filled = 0;
@@ -34,10 +38,10 @@ public final class LineReader {
     for (int read = in.read(buffer); read >= 0; ) {
       int end = filled + read;
       int start = 0;
-      for (int i = newline(buffer, filled, end); i < end; i = newline(buffer, start, end)) {
+      for (int i = findNewline(buffer, filled, end); i < end; i = findNewline(buffer, start, end)) {
         requireShort(i - start, name, lines);
-        start += markLength(buffer, start, i);
-        taker.whole(buffer, start, i - start);
+        start += byteOrderMarkLength(buffer, start, i);
+        consumer.acceptLine(buffer, start, i - start);
         start = i + 1;
         lines++;
       }
@@ -51,15 +55,18 @@ public final class LineReader {
     }
     if (filled > 0) {
       requireShort(filled, name, lines);
-      int start = markLength(buffer, 0, filled);
+      int start = byteOrderMarkLength(buffer, 0, filled);
       if (start < filled) {
-        taker.last(buffer, start, filled - start);
+        consumer.acceptUnterminatedLine(buffer, start, filled - start);
       }
     }
   }
 
-  /** Returns the end if there is none. Java compiles a method much sooner than a running loop. */
-  public static int newline(byte[] bytes, int from, int end) {
+  /**
+   * Returns the index of the next newline, or {@code end} if there is none. This is a separate
+   * method because the JIT compiles a method much sooner than a running loop.
+   */
+  public static int findNewline(byte[] bytes, int from, int end) {
     int at = from;
     while (at < end && bytes[at] != '\n') {
       at++;
@@ -68,7 +75,7 @@ public final class LineReader {
   }
 
   /** The length of the byte-order mark at a position; 0 if there is none. */
-  public static int markLength(byte[] bytes, int at, int end) {
+  public static int byteOrderMarkLength(byte[] bytes, int at, int end) {
     return at + 2 < end
             && bytes[at] == (byte) 0xef
             && bytes[at + 1] == (byte) 0xbb
@@ -82,7 +89,7 @@ public final class LineReader {
       throws MalformedHistoryException {
     if (bytes > InputLimits.BYTES_MAX) {
       throw new MalformedHistoryException.LimitExceeded(
-          name, lines + 1, 1, InputLimits.exceeded("a line of more than 50 MB"));
+          name, lines + 1, 1, InputLimits.exceededMessage("a line of more than 50 MB"));
     }
   }
 

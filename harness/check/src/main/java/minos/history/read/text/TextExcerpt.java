@@ -19,7 +19,7 @@ public final class TextExcerpt {
     return text.substring(0, splits ? CHARS_MAX - 1 : CHARS_MAX) + "...";
   }
 
-  /** Describes a JSON value: texts in quotes, lists and objects only by their type. */
+  /** Describes a JSON value: strings in quotes, lists and objects only by their type. */
   public static String ofJson(@Nullable Object value) {
     return switch (value) {
       case Map<?, ?> map -> "an object";

@@ -28,14 +28,16 @@ public final class TextInput {
   private long line = 1;
 
   /** Offset of the line's beginning, corrected for characters of several bytes. */
-  private long lineBegin;
+  private long lineStart;
 
   private byte[] token = new byte[64];
   private int tokenLength;
   private boolean isAscii = true;
 
   /**
-   * @param file for messages
+   * Creates an input that reads a stream.
+   *
+   * @param file the file name to show in messages
    */
   public TextInput(InputStream in, String file) {
     this.in = in;
@@ -52,7 +54,7 @@ public final class TextInput {
     this.filled = from + length;
     this.ended = true;
     this.line = number;
-    this.lineBegin = from + 1 - column;
+    this.lineStart = from + 1 - column;
   }
 
   /** The current line, from 1. */
@@ -62,7 +64,7 @@ public final class TextInput {
 
   /** The current column, from 1. */
   public long column() {
-    return offset + at - lineBegin + 1;
+    return offset + at - lineStart + 1;
   }
 
   /** Creates an error with the current position. */
@@ -73,7 +75,7 @@ public final class TextInput {
   /** The error that the input exceeds a limit at the current position. */
   public MalformedHistoryException limitExceeded(String what) {
     return new MalformedHistoryException.LimitExceeded(
-        file, line, column(), InputLimits.exceeded(what));
+        file, line, column(), InputLimits.exceededMessage(what));
   }
 
   /** Begins an empty token. */
@@ -85,9 +87,9 @@ public final class TextInput {
   /**
    * Adds a byte to the token.
    *
-   * @param what the token is, for the message that it is too long
+   * @param what the kind of token, for the error message if it is too long
    */
-  public void keep(int c, String what) throws MalformedHistoryException {
+  public void appendToToken(int c, String what) throws MalformedHistoryException {
     if (tokenLength == InputLimits.BYTES_MAX) {
       throw limitExceeded(what + " of more than 50 MB");
     }
@@ -125,28 +127,31 @@ public final class TextInput {
     return at + 1 < filled || (fill() && at + 1 < filled) ? buffer[at + 1] & 0xff : END;
   }
 
-  public int take() throws IOException {
+  public int read() throws IOException {
     int c = peek();
     if (c != END) {
       at++;
       if (c == '\n') {
         line++;
-        lineBegin = offset + at;
+        lineStart = offset + at;
       } else if ((c & 0xc0) == 0x80) {
-        lineBegin++;
+        lineStart++;
       }
     }
     return c;
   }
 
-  /** Skips a byte-order mark, which stands within a file where two files were joined. */
-  public boolean skipsByteOrderMark() throws IOException {
+  /**
+   * Skips a byte-order mark and returns whether there was one. Such a mark appears within a file
+   * where two files were concatenated.
+   */
+  public boolean skipByteOrderMark() throws IOException {
     if (peek() != 0xef || peekSecond() != 0xbb || (at + 2 >= filled && !fill())) {
       return false;
     }
-    int length = LineReader.markLength(buffer, at, filled);
+    int length = LineReader.byteOrderMarkLength(buffer, at, filled);
     at += length;
-    lineBegin += length;
+    lineStart += length;
     return length > 0;
   }
 
@@ -157,13 +162,13 @@ public final class TextInput {
   public void skipToLikelyForm() throws IOException {
     boolean found = false;
     while (peek() != END && !found) {
-      found = take() == '\n' && "{#(".indexOf(peekAfterBlanks()) >= 0;
+      found = read() == '\n' && "{#(".indexOf(peekAfterBlanks()) >= 0;
     }
   }
 
   private int peekAfterBlanks() throws IOException {
     while (peek() == ' ' || peek() == '\t') {
-      take();
+      read();
     }
     return peek();
   }
@@ -176,19 +181,19 @@ public final class TextInput {
   }
 
   /** Lets a fast scanner read the buffered bytes. */
-  public void show(FastScanner scanner) throws IOException {
+  public void exposeBufferTo(FastScanner scanner) throws IOException {
     if (filled - at < WINDOW_BYTES) {
       fill();
     }
-    scanner.begin(buffer, at, filled);
+    scanner.reset(buffer, at, filled);
   }
 
   /** Continues at the position where the fast scanner stopped. */
-  public void takeUpTo(int end) {
+  public void advanceTo(int end) {
     for (int i = at; i < end; i++) {
       if (buffer[i] == '\n') {
         line++;
-        lineBegin = offset + i + 1;
+        lineStart = offset + i + 1;
       }
     }
     at = end;

@@ -4,14 +4,14 @@ package minos.report.html.markup;
 public final class FillPatterns {
   private FillPatterns() {}
 
-  /** Defines them for all charts of a page. */
+  /** Defines the patterns for all charts of a page. */
   public static void write(MarkupWriter markup) {
     markup.open("svg", "width", 0, "height", 0, "aria-hidden", "true", "class", "fills");
     define(markup);
     markup.close();
   }
 
-  /** Defines them within one SVG image. */
+  /** Defines the patterns within one SVG image. */
   public static void define(MarkupWriter markup) {
     markup.open("defs");
     pattern(markup, "unknown", "M0 6L6 0M0 0L6 6", "info");

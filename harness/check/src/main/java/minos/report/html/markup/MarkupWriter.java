@@ -14,28 +14,28 @@ public final class MarkupWriter {
   private static final Pattern NAME = Pattern.compile("[a-zA-Z][a-zA-Z0-9:-]*");
 
   private final StringBuilder out = new StringBuilder();
-  private final Deque<String> open = new ArrayDeque<>();
+  private final Deque<String> openElements = new ArrayDeque<>();
 
   /**
    * Opens an element.
    *
-   * @param attributes names and values in turn
+   * @param attributes alternating names and values
    */
   public MarkupWriter open(String element, Object... attributes) {
-    begin(element, attributes);
+    startTag(element, attributes);
     out.append('>');
-    open.push(element);
+    openElements.push(element);
     return this;
   }
 
   public MarkupWriter close() {
-    out.append("</").append(open.pop()).append('>');
+    out.append("</").append(openElements.pop()).append('>');
     return this;
   }
 
   /** Writes an element without content. */
   public MarkupWriter empty(String element, Object... attributes) {
-    begin(element, attributes);
+    startTag(element, attributes);
     out.append("/>");
     return this;
   }
@@ -69,22 +69,22 @@ public final class MarkupWriter {
 
   /** Returns an SVG document, or a part of another document. */
   public String image() {
-    if (!open.isEmpty()) {
-      throw new IllegalStateException("elements left open: " + open);
+    if (!openElements.isEmpty()) {
+      throw new IllegalStateException("elements left open: " + openElements);
     }
     return out.toString();
   }
 
-  private void begin(String element, Object... attributes) {
-    out.append('<').append(checked(element));
+  private void startTag(String element, Object... attributes) {
+    out.append('<').append(requireValidName(element));
     for (int i = 0; i < attributes.length; i += 2) {
-      out.append(' ').append(checked(attributes[i].toString())).append("=\"");
+      out.append(' ').append(requireValidName(attributes[i].toString())).append("=\"");
       out.append(Markup.escaped(value(attributes[i + 1])));
       out.append('"');
     }
   }
 
-  private static String checked(String name) {
+  private static String requireValidName(String name) {
     if (!NAME.matcher(name).matches()) {
       throw new IllegalArgumentException("not a valid name of an element or attribute: " + name);
     }

@@ -5,7 +5,7 @@ package minos.report.html.markup;
  * distinguish.
  */
 public final class StyleSheet {
-  /** The colours, and the rules for pictures, which also stand alone in an SVG file. */
+  /** The colours and the rules for charts; standalone SVG files include them too. */
   public static final String PICTURES =
       """
       :root{color-scheme:light dark;--paper:#fff;--ink:#1a1a1a;--soft:#666;--line:#ddd;--well:#f6f6f4;

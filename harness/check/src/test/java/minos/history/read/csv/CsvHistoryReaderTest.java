@@ -129,7 +129,7 @@ class CsvHistoryReaderTest {
             new ByteArrayInputStream(text.getBytes(StandardCharsets.UTF_8)),
             "h",
             false,
-            FieldNames.USUAL)
+            FieldNames.DEFAULT)
         .columns()
         .history()
         .ops();

@@ -21,7 +21,7 @@ class SessionHistoryBuilderTest {
     sessions.add(7, List.of(), Op.Type.INFO);
     sessions.add(8, List.of(), false);
 
-    assertEquals(3, sessions.columns().builder().columns().size());
+    assertEquals(3, sessions.build().builder().columns().size());
   }
 
   /** No transaction may be missing from the history without a word. */
@@ -30,6 +30,6 @@ class SessionHistoryBuilderTest {
     sessions.add(7, List.of(), Op.Type.INFO);
     sessions.add(7, List.of(), true);
 
-    assertThrows(IllegalStateException.class, sessions::columns);
+    assertThrows(IllegalStateException.class, sessions::build);
   }
 }
