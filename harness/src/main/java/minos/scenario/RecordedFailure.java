@@ -27,6 +27,7 @@ import minos.run.TimedCheck;
 import minos.run.Workload;
 import minos.shrink.FailedRun;
 import minos.shrink.RealTrials;
+import minos.shrink.RecordedSchedules;
 import minos.shrink.RunSchedule;
 import minos.shrink.ShrinkDeadline;
 import minos.shrink.Shrinker;
@@ -108,7 +109,8 @@ public record RecordedFailure(
 
   /** The operations and faults of a run; faults follow the roles of their nodes. */
   public static RunSchedule schedule(RecordedRun recorded, SystemUnderTest system) {
-    return RunSchedule.of(recorded.info().testAsRun(), recorded.history(), recorded.faults(), true)
+    return RecordedSchedules.of(
+            recorded.info().testAsRun(), recorded.history(), recorded.faults(), true)
         .byRole(system);
   }
 

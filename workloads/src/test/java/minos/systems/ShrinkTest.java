@@ -23,6 +23,7 @@ import minos.run.ClientPlan;
 import minos.run.FaultSelection;
 import minos.run.loop.SimulatedRun;
 import minos.shrink.FailureReproducer;
+import minos.shrink.RecordedSchedules;
 import minos.shrink.RunSchedule;
 import minos.shrink.Shrinker;
 import minos.shrink.SimulatedTrials;
@@ -48,7 +49,8 @@ class ShrinkTest {
     minos.run.Test test = test("RD01", 4);
     SimulatedRun first = run(test);
 
-    RunSchedule schedule = RunSchedule.of(test, new History(first.history()), first.faults(), true);
+    RunSchedule schedule =
+        RecordedSchedules.of(test, new History(first.history()), first.faults(), true);
     SimulatedRun again = run(schedule.toTest(test));
 
     assertEquals(client(first), client(again));
@@ -90,7 +92,8 @@ class ShrinkTest {
   void with_another_contradiction_than_the_wanted_one_is_only_noted() throws Exception {
     minos.run.Test test = test("SM01", 1);
     SimulatedRun run = run(test);
-    RunSchedule schedule = RunSchedule.of(test, new History(run.history()), run.faults(), true);
+    RunSchedule schedule =
+        RecordedSchedules.of(test, new History(run.history()), run.faults(), true);
     Finding wanted =
         Finding.of(RunCheck.HISTORY, true, List.of("A cycle."))
             .with(new Signature("G0", List.of()), Finding.Evidence.of(Optional.empty()));

@@ -47,7 +47,8 @@ public record FailedRun<R>(
 
   /** A copy whose schedule has the operations that the workload has generated. */
   FailedRun<R> withRecordedOperations() {
-    RunSchedule fixed = schedule.withFixedOps(RunSchedule.invocations(history, schedule.clients()));
+    RunSchedule fixed =
+        schedule.withFixedOps(RecordedSchedules.invocations(history, schedule.clients()));
     return schedule.generatedLoad().isEmpty()
         ? this
         : new FailedRun<>(

@@ -66,7 +66,7 @@ public record FailureReproducer(
       Workload workload,
       SystemUnderTest system,
       BooleanSupplier isOver) {
-    RunSchedule withRetries = RunSchedule.of(test, history, faults, true);
+    RunSchedule withRetries = RecordedSchedules.of(test, history, faults, true);
     // Liveness comes last: its check kills nodes, which the other detectors must not depend on.
     Set<BugDetector> safetyDetectors = EnumSet.complementOf(EnumSet.of(BugDetector.LIVENESS));
     Map<BugDetector, Trial.Detection> safetyDetections =
@@ -91,7 +91,7 @@ public record FailureReproducer(
                   findings(detection, withRetries).findFirst(),
                   new ConcurrentSkipListMap<>(),
                   isOver);
-          RunSchedule withoutRetries = RunSchedule.of(test, history, faults, false);
+          RunSchedule withoutRetries = RecordedSchedules.of(test, history, faults, false);
           return new Reproduction(
               reproducer.test(withoutRetries) ? withoutRetries : withRetries,
               reproducer,

@@ -27,7 +27,6 @@ import minos.outcome.Symptoms;
 import minos.run.ClientPlan;
 import minos.run.OpScript;
 import minos.run.PartSeeds;
-import minos.run.PartSeeds.Part;
 import minos.run.Test;
 
 /**
@@ -84,86 +83,6 @@ public record RunSchedule(
     finalReads = List.copyOf(finalReads);
     faults = List.copyOf(faults);
     messageFaults = messageFaults.map(List::copyOf);
-  }
-
-  /**
-   * Returns the schedule of a recorded run.
-   *
-   * @param faults the faults with their chosen targets; each ends when its healing was requested in
-   *     the history
-   * @param retriesFinalReads whether final reads are retried until they succeed, as in the run;
-   *     otherwise each attempt becomes an ordinary operation
-   */
-  public static RunSchedule of(
-      Test test, History history, List<FaultScript.Entry> faults, boolean retriesFinalReads) {
-    OpScript script =
-        test.clients().ops().orElseGet(() -> scriptOf(test, history, retriesFinalReads));
-    return new RunSchedule(
-        script.load(),
-        script.finals(),
-        faults.stream()
-            .map(fault ->
-                endingAtHealRequest(
-                    test.isSimulated() ? fault : withLeader(fault, history), history))
-            .toList(),
-        test.deployment().nodes(),
-        test.deployment().firstNode(),
-        test.clients().concurrency(),
-        test.seed(Part.NETWORK),
-        Optional.empty(),
-        Optional.empty());
-  }
-
-  private static OpScript scriptOf(Test test, History history, boolean retriesFinalReads) {
-    List<Op> begun = invocations(history, test.clients().concurrency());
-    long end = retriesFinalReads ? test.time().toNanos() : Long.MAX_VALUE;
-    return new OpScript(
-        begun.stream().filter(op -> op.time() < end).toList(),
-        begun.stream()
-            .filter(op -> op.time() >= end)
-            .map(op -> reschedule(op, 0, 0))
-            .distinct()
-            .toList());
-  }
-
-  /** The invocations of a history, each with the number of its client. */
-  static List<Op> invocations(History history, int clients) {
-    return history.ops().stream()
-        .filter(op -> !op.isByNemesis() && op.type() == Op.Type.INVOKE)
-        .map(op -> reschedule(op, op.time(), op.process() % clients))
-        .toList();
-  }
-
-  /** Annotates a fault with the last leader that was reported before it began. */
-  private static FaultScript.Entry withLeader(FaultScript.Entry fault, History history) {
-    Optional<String> leader = fault.leader();
-    for (Op op : history.ops()) {
-      if (op.isByNemesis()
-          && op.f().equals(Op.LEADERS)
-          && op.time() <= fault.begin()
-          && op.value() instanceof List<?> leaders
-          && !leaders.isEmpty()) {
-        leader = Optional.of(String.valueOf(leaders.getFirst()));
-      }
-    }
-    return fault.ledBy(leader);
-  }
-
-  /**
-   * Ends a fault when its healing began, because healing takes time. In real time, the history
-   * records the end of the healing slightly after the fault's own end time.
-   */
-  private static FaultScript.Entry endingAtHealRequest(FaultScript.Entry fault, History history) {
-    String healing = fault.fault().family().healOperation();
-    List<Op> healings =
-        history.ops().stream().filter(op -> op.isByNemesis() && op.f().equals(healing)).toList();
-    for (int end = 1; end < healings.size() && fault.end().isPresent(); end += 2) {
-      if (healings.get(end).time() >= fault.end().getAsLong()) {
-        long requestNanos = Math.max(fault.begin(), healings.get(end - 1).time());
-        return fault.during(fault.begin(), OptionalLong.of(requestNanos));
-      }
-    }
-    return fault;
   }
 
   /** Creates a test that executes this schedule, with all other settings from the given test. */
@@ -378,7 +297,11 @@ public record RunSchedule(
 
   /** Drops the operations and faults that had not begun when a run was stopped at a violation. */
   public RunSchedule executedPrefix(History history) {
-    long last = invocations(history, clients).stream().mapToLong(Op::time).max().orElse(0);
+    long last =
+        RecordedSchedules.invocations(history, clients).stream()
+            .mapToLong(Op::time)
+            .max()
+            .orElse(0);
     return finalReads.isEmpty() && generatedLoad.isEmpty() ? until(last) : this;
   }
 

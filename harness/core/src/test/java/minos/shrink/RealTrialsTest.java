@@ -375,23 +375,13 @@ class RealTrialsTest {
         OptionalLong.of((second + 3) * SECOND));
   }
 
-  /** Each operation succeeds after a millisecond. */
   private static FailedRun<String> failed(RunSchedule schedule, String recording) {
-    List<Op> ops = new ArrayList<>();
-    for (Op op : schedule.ops()) {
-      ops.add(line(ops.size(), op, op.time(), Op.Type.INVOKE));
-      ops.add(line(ops.size(), op, op.time() + 1_000_000, Op.Type.OK));
-    }
-    History history = new History(ops);
+    History history = ScheduleHistories.allSucceeding(schedule);
     List<Operation> core =
         history.operations().stream()
             .filter(it -> isTheWrite(it.invocation()) || isTheRead(it.invocation()))
             .toList();
     return new FailedRun<>(schedule, history, core, List.of(), List.of(), recording);
-  }
-
-  private static Op line(int index, Op op, long time, Op.Type type) {
-    return new Op(index, time, op.process(), type, op.f(), op.key(), op.value(), Map.of());
   }
 
   private static boolean noted(boolean fails, AtomicBoolean hasFailed) {

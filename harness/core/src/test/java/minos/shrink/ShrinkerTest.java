@@ -105,7 +105,7 @@ class ShrinkerTest {
             Duration.ofSeconds(1),
             1);
     RunSchedule whole =
-        RunSchedule.of(
+        RecordedSchedules.of(
             recorded, new History(List.of()), List.of(fault("kill-one", List.of("n4"), 2)), true);
 
     RunSchedule least =
