@@ -1,6 +1,5 @@
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -17,7 +16,7 @@ import org.apache.zookeeper.server.quorum.QuorumPeerMain;
 /**
  * ZookeeperServer ADDRESS HTTP-PORT PORT FOLDER: a server with the settings in FOLDER/zoo.cfg, and
  * clients of it that perform /read/KEY, /sync-read/KEY, /log-read/KEY, /write/KEY/VALUE,
- * /cas/KEY/OLD/NEW, /state, /add/MEMBER and /remove/ID. The key "config" has the members.
+ * /cas/KEY/OLD/NEW, /add/MEMBER and /remove/ID. The key "config" has the members.
  */
 public final class ZookeeperServer {
   private static final int ANY_VERSION = -1;
@@ -55,22 +54,8 @@ public final class ZookeeperServer {
         });
   }
 
-  /** Without a sync, a server answers from its own data. */
-  private static String digest(ZooKeeperAdmin zookeeper) throws Exception {
-    Map<String, String> values = new HashMap<>();
-    for (String key : zookeeper.getChildren("/", false)) {
-      if (!key.equals("zookeeper")) {
-        values.put(key, new String(zookeeper.getData("/" + key, false, null)));
-      }
-    }
-    return MapDigest.of(values);
-  }
-
   /** A register is a node. */
   private static Object perform(ZooKeeperAdmin zookeeper, String[] request) throws Exception {
-    if (request[0].equals("state")) {
-      return digest(zookeeper);
-    }
     String node = request[1].equals("config") ? ZooDefs.CONFIG_NODE : "/" + request[1];
     try {
       switch (request[0]) {

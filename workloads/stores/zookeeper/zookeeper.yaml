@@ -31,7 +31,7 @@ read: {http: "GET http://{address}:{http}/{var.read}/{key}"}
 write: {http: "PUT http://{address}:{http}/write/{key}/{value}"}
 cas: {http: "PUT http://{address}:{http}/cas/{key}/{old}/{new}", fail: {status: 200, has: "false|null"}}
 leads: {command: "bash -c 'exec 3<>/dev/tcp/{address}/{client} && echo srvr >&3 && grep -m 1 Mode <&3'", ok: {has: "leader|standalone"}}
-state: {http: "GET http://{address}:{http}/state"}
+state: {http: "GET http://{address}:{http}/read/{key}"}
 members:
   add: {http: "PUT http://{address}:{http}/add/{member}"}
   remove: {http: "PUT http://{address}:{http}/remove/{member-id}"}

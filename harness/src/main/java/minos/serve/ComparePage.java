@@ -114,7 +114,7 @@ final class ComparePage {
       rows.put(
           name.substring(0, name.length() - NANOS_SUFFIX.length()),
           RunTable.formatNanos(value.asLong()));
-    } else if (name.endsWith("availability") && value.isNumber()) {
+    } else if ((name.endsWith("availability") || name.endsWith("okShare")) && value.isNumber()) {
       rows.put(name, RunTable.formatShare(value.asDouble()));
     } else if (name.equals("rate")) {
       rows.put("ops/s", "%.1f".formatted(value.asDouble()));

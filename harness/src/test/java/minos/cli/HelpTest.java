@@ -26,7 +26,7 @@ class HelpTest {
   private static final Pattern OPTION = Pattern.compile("(?m)^ {2}(?:-\\w, | {4})--([a-z-]+)");
 
   @Test
-  void of_minos_fits_on_one_screen_with_every_command_on_a_line() {
+  void of_minos_fits_on_one_screen_and_only_names_the_commands_that_test_no_store() {
     TestCommandLine.Result result = TestCommandLine.withDocker().run("--help");
 
     assertEquals(0, result.code());
@@ -34,8 +34,7 @@ class HelpTest {
     assertTrue(lines.size() <= 40, lines.size() + " lines");
     assertEquals(List.of(), lines.stream().filter(line -> line.length() > 80).toList());
     assertEquals(1, lines.stream().filter(line -> line.startsWith("  check ")).count());
-    assertTrue(lines.indexOf("Everyday:") < lines.indexOf("Analysis:"));
-    assertTrue(lines.indexOf("Analysis:") < lines.indexOf("About Minos itself:"));
+    assertTrue(lines.containsAll(List.of("Test a store:", "Check a recorded history:", "  hunt, self-test, generate-completion")), result.out());
     assertTrue(
         lines.contains(
             "Exit codes: 0 valid, 1 violation, 2 unknown, 254 bad arguments, 255 failed."),

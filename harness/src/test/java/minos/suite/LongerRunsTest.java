@@ -30,11 +30,11 @@ class LongerRunsTest {
   @Test
   void replace_only_cases_that_differ_in_their_seed_and_need_not_run() {
     LongerRuns longer =
-        new LongerRuns(new RequiredCases(0.5, List.of("*seed 3")), new DurationForecast());
+        new LongerRuns(new RequiredCases(0.5, List.of("* named *")), new DurationForecast());
 
     assertEquals(
         List.of(true, false, false),
-        Stream.of(CASE.with("seed", "2"), CASE.with("seed", "3"), CASE.with("nodes", "5"))
+        Stream.of(CASE.with("seed", "2"), SampleCases.real("named", 3).with("fault-schedule", "dense"), CASE.with("nodes", "5"))
             .map(other -> longer.canReplace(CASE, other))
             .toList());
   }

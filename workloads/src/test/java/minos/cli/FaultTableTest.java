@@ -85,6 +85,9 @@ class FaultTableTest {
           new Addition(
               "[`versions`](reference/store-descriptions.md#rolling-upgrades)",
               "versions: {old: store-1, new: store-2}"),
+          new Addition(
+              "[`empty-disk`](reference/store-descriptions.md#promises)",
+              "promises: {empty-disk: true}"),
           new Addition("[`power`](machines.md)", "power: {off: switch-off, on: switch-on}"));
 
   private record Addition(String cell, String keys) {}

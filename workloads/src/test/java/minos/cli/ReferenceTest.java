@@ -172,6 +172,6 @@ class ReferenceTest {
     assertEquals(help, line.getUsageMessage());
     line.getSubcommands()
         .keySet()
-        .forEach(name -> assertTrue(help.contains("\n  " + name + " "), name));
+        .forEach(name -> assertTrue(Pattern.compile("(\n |,) " + name + "[ ,\n]").matcher(help).find(), name));
   }
 }

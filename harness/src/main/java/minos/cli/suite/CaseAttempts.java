@@ -19,7 +19,7 @@ final class CaseAttempts {
     this.rules = rules;
   }
 
-  void attempted(int index, CaseRunResult attempt) {
+  void add(int index, CaseRunResult attempt) {
     attempts.computeIfAbsent(index, none -> new ArrayList<>()).add(attempt);
     rules.matcher().add(rules.cases().get(index), attempt);
   }

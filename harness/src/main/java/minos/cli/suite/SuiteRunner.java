@@ -107,7 +107,7 @@ final class SuiteRunner {
   /** Adds the attempts from before an interruption. */
   void resume(List<AttemptJson.Line> lines) {
     for (AttemptJson.Line line : lines) {
-      caseAttempts.attempted(line.index(), line.attempt());
+      caseAttempts.add(line.index(), line.attempt());
       elapsedBeforeResume = line.elapsed();
     }
     for (int index : caseAttempts.attempted()) {
@@ -324,7 +324,7 @@ final class SuiteRunner {
       skipReplacedCases(ended);
     }
 
-    caseAttempts.attempted(index, attempt);
+    caseAttempts.add(index, attempt);
     reserveTimeToShrink(testCase, attempt);
     folder.append(new AttemptJson.Line(index, elapsed(), attempt));
     if (canNowAvoidBug(ended)) {

@@ -93,6 +93,10 @@ public final class TerminalReport {
     List<String> lines =
         new ArrayList<>(
             labelled("faults", StatisticsText.faultCounts(run).stream().toList(), columns));
+    // The challenges for Maelstrom set limits on these figures.
+    if (run.test().deployment().system().equals("maelstrom")) {
+      lines.addAll(replication(run, columns));
+    }
     if (run.outcome().validity() == Validity.VALID) {
       lines.addAll(
           notTested(
@@ -117,13 +121,19 @@ public final class TerminalReport {
         : Optional.empty();
   }
 
+  private static List<String> replication(RunReport run, int columns) {
+    List<String> lines = new ArrayList<>();
+    run.replication()
+        .lines()
+        .forEach((label, line) -> lines.addAll(labelled(label, List.of(line), columns)));
+    return lines;
+  }
+
   private static List<String> details(RunReport run, int columns) {
     List<String> lines =
         new ArrayList<>(
             labelled("ops", List.of(StatisticsText.operations(run.statistics())), columns));
-    run.replication()
-        .lines()
-        .forEach((label, line) -> lines.addAll(labelled(label, List.of(line), columns)));
+    lines.addAll(replication(run, columns));
     if (run.test().roles().areNamed()) {
       lines.addAll(labelled("roles", List.of(run.test().roles().describe()), columns));
     }

@@ -47,9 +47,7 @@ class LongContradictionTest {
     assertTrue(
         text.contains(
             "not shown: 277 operations before these, 0 after; all are in counterexample.txt in the"
-                + " run's folder; ./minos shrink "
-                + run.folder()
-                + " finds a smaller run\n"),
+                + " run's folder\n"),
         text);
   }
 

@@ -56,6 +56,7 @@ class TerminalReportTest {
                   recovery
           folder  results/raft-kv-register/20261121T070000.000
           repeat  ./minos run --in sim --faults partition,kill --seed 8123
+          next    ./minos shrink results/raft-kv-register/20261121T070000.000
         """,
         text);
   }
@@ -84,13 +85,12 @@ class TerminalReportTest {
   }
 
   @Test
-  void ends_with_the_command_for_the_logs_since_a_store_stopped_to_serve_clients() {
+  void has_the_command_for_the_logs_since_a_store_stopped_to_serve_clients() {
     String text = TerminalReport.of(SampleReports.unrecovered(), Paint.NONE, 100, true);
 
     assertTrue(text.startsWith("DID NOT RECOVER · register"), text);
     assertTrue(
-        text.endsWith(
-            "  logs    ./minos trace results/raft-kv-register/20261121T070000.000 --from 12s\n"),
+        text.contains("  logs    ./minos trace results/raft-kv-register/20261121T070000.000 --from 12s\n"),
         text);
   }
 
@@ -102,7 +102,7 @@ class TerminalReportTest {
       assertTrue(
           line.length() <= 60
               || line.startsWith("NOT LINEARIZABLE")
-              || line.contains("repeat")
+              || line.contains("./minos ")
               || line.contains("<- fits"),
           line);
     }

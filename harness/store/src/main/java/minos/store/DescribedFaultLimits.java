@@ -38,7 +38,7 @@ record DescribedFaultLimits(StoreDescription store) {
           if (missingByRole.stream().allMatch(each -> each.containsKey(capability))) {
             missing.putIfAbsent(capability, why);
           }
-        });
+        }); if (!store.promises().survivesEmptyDisk()) { missing.put(Capability.WIPE_RESTART, store.source().file() + " has no 'empty-disk: true' in 'promises'"); }
     return missing;
   }
 
@@ -77,9 +77,7 @@ record DescribedFaultLimits(StoreDescription store) {
           Capability.WIPE,
           subject + " does not define in 'members' how a server that lost its disk rejoins");
     }
-    if (!store.promises().survivesEmptyDisk()) {
-      missing.put(Capability.WIPE_RESTART, subject + " has no 'empty-disk: true' in 'promises'");
-    }
+
     if (store.nodesAndSpares(role).size() == role.nodes().size()) {
       missing.put(
           Capability.SPARES, subject + " has no spare nodes; a role with 'joins' defines them");

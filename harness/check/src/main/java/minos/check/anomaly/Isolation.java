@@ -119,7 +119,7 @@ public record Isolation(Level level, Order order) {
         };
     return switch (level == Level.CAUSAL ? Order.NONE : order) {
       case NONE -> excluded;
-      case SESSION -> level.label + ", and the transactions of each process commit in its order";
+      case SESSION -> level.label + ", and the transactions of each process commit in session order";
       case REALTIME -> level.label + ", and transactions commit in real-time order";
     };
   }

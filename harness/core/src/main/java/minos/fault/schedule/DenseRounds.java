@@ -46,12 +46,6 @@ record DenseRounds(
   /** From then on, the faults without which the run cannot pass come before all others. */
   private static final long OVERDUE_NANOS = 30_000_000_000L;
 
-  /**
-   * A store that may need this long for a takeover gets few rounds, so more of them are
-   * successions.
-   */
-  private static final long SLOW_TAKEOVER_NANOS = 5_000_000_000L;
-
   private enum RoundKind {
     LONG,
     SUCCESSION,
@@ -227,7 +221,8 @@ record DenseRounds(
    */
   private boolean isSuccessionDue(StoreView view) {
     int percent =
-        (view.takeoverNanos() >= SLOW_TAKEOVER_NANOS ? 55 : 20) + (view.hasBallast() ? 15 : 0);
+        (view.takeoverNanos() >= StoreView.SLOW_TAKEOVER_NANOS ? 55 : 20)
+            + (view.hasBallast() ? 15 : 0);
     return 100 * counts.successionFaults() < percent * counts.faults() && !oneIn(4, "succession");
   }
 

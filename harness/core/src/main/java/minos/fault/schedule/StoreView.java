@@ -26,6 +26,9 @@ public record StoreView(
     List<FaultRecord> active,
     long takeoverNanos,
     Tested tested) {
+  /** A store that may need this long for a takeover gets only a few rounds in each run. */
+  public static final long SLOW_TAKEOVER_NANOS = 5_000_000_000L;
+
   static final StoreView NOTHING =
       new StoreView(
           Roles.singleRole(List.of()), Optional.empty(), Map.of(), List.of(), 0, Tested.NOTHING);

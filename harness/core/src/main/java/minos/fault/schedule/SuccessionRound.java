@@ -6,8 +6,10 @@ import java.util.Map;
 import java.util.function.Predicate;
 import minos.cluster.CallPoint;
 import minos.cluster.StoreEvent.Kind;
+import minos.fault.BugClass;
 import minos.fault.BuiltInFaultType;
 import minos.fault.DenseUse;
+import minos.fault.Fault;
 import minos.fault.Fault.Family;
 import minos.fault.FaultType;
 import minos.fault.schedule.RoundStep.Purpose;
@@ -36,6 +38,8 @@ final class SuccessionRound {
   /** Time for a fault to be armed, which the schedule does not wait for. */
   private static final long ARMING_NANOS = 10_000_000;
 
+  private static final int DAMAGE_PERCENT = 20;
+
   private final DenseFaults faults;
   private final DenseTargets targets;
   private final RoundBuilder steps;
@@ -45,6 +49,7 @@ final class SuccessionRound {
   private final Predicate<FaultType> causesLag;
   private final Predicate<FaultType> kills;
   private final Predicate<FaultType> strikesAtCall;
+  private final Predicate<FaultType> damagesSnapshot;
 
   SuccessionRound(DenseFaults faults, DenseTargets targets, RoundBuilder steps) {
     this.faults = faults;
@@ -56,6 +61,9 @@ final class SuccessionRound {
     // A paused node finds all that it has missed in its sockets.
     this.causesLag = separates.and(type -> type.family() != Family.PAUSE);
     this.kills = separates.and(type -> type.family() == Family.KILL);
+    this.damagesSnapshot =
+        type ->
+            BugClass.DAMAGED_SNAPSHOTS.topic().types().contains(type) && targets.hitsMainRole(type);
     this.strikesAtCall = DenseRound.is(DenseUse.AT_CALL).and(targets::hitsMainRole);
   }
 
@@ -106,11 +114,32 @@ final class SuccessionRound {
         new ArrayList<>(followers.subList(1 + targets.minority(), 2 * targets.minority()));
     leaving.add(targets.leader());
     RoundStep leaderReturn = takeAway(leaving, separates);
+    if (faults.has(damagesSnapshot)
+        && targets.view().events().containsKey(Kind.SNAPSHOT)
+        && steps.chance(DAMAGE_PERCENT)) {
+      electWithDamagedSnapshot(voterReturns);
+      steps.add(leaderReturn);
+      return;
+    }
     String struck = steps.draw().flip() ? heir() : steps.draw().pick(voters());
     bringBack(voterReturns, struck, strikes.get(Moment.ELECTION));
     steps.await(Kind.WRITE, Purpose.MAJORITY);
     steps.work(1);
     bringBack(List.of(leaderReturn), targets.leader(), strikes.get(Moment.LEADER_RETURN));
+  }
+
+  /**
+   * The node may rightly refuse to start, so nothing else is injected until its file is restored.
+   */
+  private void electWithDamagedSnapshot(List<RoundStep> voterReturns) {
+    RoundStep restore =
+        steps.inject(
+            faults.draw(damagesSnapshot).orElseThrow(),
+            (now, type) -> Fault.on(type, List.of(heir())));
+    steps.addAll(voterReturns);
+    steps.awaitElection();
+    steps.work(1);
+    steps.add(restore);
   }
 
   private void lag(Lag lag, long snapshotLagNanos) {

@@ -108,13 +108,14 @@ public final class BallastProbe {
       if (wrongRead.isPresent()
           && (acceptedBytes > 0 || isTruncated(wrongRead.get().value(), size))) {
         String reason =
-            "a text of %s was not read back at the start".formatted(BallastLimits.formatSize(size));
+            "a string of %s was not read back at the start"
+                .formatted(BallastLimits.formatSize(size));
         return new Result(
             new BallastLimits(OptionalInt.of(size), deletes, Optional.of(reason), true), true);
       }
       if (failure.isPresent()) {
         String reason =
-            "a text of %s failed at the start (%s)"
+            "a string of %s failed at the start (%s)"
                 .formatted(BallastLimits.formatSize(size), failure.get());
         return new Result(
             new BallastLimits(OptionalInt.of(acceptedBytes), deletes, Optional.of(reason)),

@@ -97,7 +97,7 @@ final class FaultPacer {
       return new Next.Wait(nanos + POLL_NANOS, schedule); // its first fault would hit a random node
     }
     Next next =
-        (schedule.isReactive() ? schedule.seeing(view()) : schedule).next(nanos - delayNanos);
+        (schedule.isReactive() ? schedule.seeing(view(nanos)) : schedule).next(nanos - delayNanos);
     if ((next instanceof Next.Done || beginsRound(next)) && mustRepeat()) {
       Round again = round.orElseThrow();
       round = Optional.empty();
@@ -123,14 +123,17 @@ final class FaultPacer {
     };
   }
 
-  private StoreView view() {
+  private StoreView view(long nanos) {
     List<FaultRecord> active = nemesis.records().stream().filter(fault -> !fault.healed()).toList();
     untestedKinds.removeIf(kind ->
         nemesis.records().stream()
             .anyMatch(fault -> kind.covers(fault.fault()) && hasTested(fault)));
-    Set<FaultType> testedByOthers = plan.faults().testedByOthers();
-    untestedKinds.removeIf(
-        kind -> kind.faults().stream().map(Fault::type).anyMatch(testedByOthers::contains));
+    // A fast store has time for every kind in every run.
+    if (takeoverNanos >= StoreView.SLOW_TAKEOVER_NANOS || nanos >= plan.time().toNanos()) {
+      Set<FaultType> testedByOthers = plan.faults().testedByOthers();
+      untestedKinds.removeIf(
+          kind -> kind.faults().stream().map(Fault::type).anyMatch(testedByOthers::contains));
+    }
     boolean hasTestedDurability =
         nemesis.records().stream()
             .anyMatch(fault -> observer.isBlackoutAfterChange(fault) && hasTested(fault));

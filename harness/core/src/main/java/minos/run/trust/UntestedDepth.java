@@ -131,7 +131,7 @@ record UntestedDepth(
                   .reason()
                   .orElse("the largest had " + BallastLimits.formatSize(written.largestBytes())),
               limits.reason().isPresent()
-                  ? "if the store takes more, let 'write' and 'read' pass texts"
+                  ? "if the store takes more, let 'write' and 'read' pass strings"
                   : "raise --time, or --set ballast"));
     }
     if (!limits.supportsDeletes()) {

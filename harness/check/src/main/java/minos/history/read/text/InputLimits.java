@@ -40,7 +40,7 @@ public final class InputLimits {
             message.contains("nesting")
                 ? "more than %,d nested brackets".formatted(JSON_DEPTH_MAX)
                 : message.startsWith("String")
-                    ? "a text of more than 50 MB"
+                    ? "a string of more than 50 MB"
                     : "a number or name that is too long"));
   }
 }
