@@ -34,7 +34,13 @@ class HelpTest {
     assertTrue(lines.size() <= 40, lines.size() + " lines");
     assertEquals(List.of(), lines.stream().filter(line -> line.length() > 80).toList());
     assertEquals(1, lines.stream().filter(line -> line.startsWith("  check ")).count());
-    assertTrue(lines.containsAll(List.of("Test a store:", "Check a recorded history:", "  hunt, self-test, generate-completion")), result.out());
+    assertTrue(
+        lines.containsAll(
+            List.of(
+                "Test a store:",
+                "Check a recorded history:",
+                "  hunt, self-test, generate-completion")),
+        result.out());
     assertTrue(
         lines.contains(
             "Exit codes: 0 valid, 1 violation, 2 unknown, 254 bad arguments, 255 failed."),

@@ -51,7 +51,8 @@ import picocli.CommandLine;
 class RepeatCommandBuilderTest {
   /** Options of {@code run} that leave the run and its verdict as they are. */
   private static final Set<String> WITHOUT_EFFECT_ON_THE_RUN =
-      Set.of("--verbose", 
+      Set.of(
+          "--verbose",
           "--keep",
           "--results",
           "--runs",
@@ -237,7 +238,11 @@ class RepeatCommandBuilderTest {
     String command =
         "./minos run --in sim --faults partition,kill,pause --time 5s --seed 4 --flaw RD01"
             + " --fail-fast --check-budget 50s";
-    assertTrue(result.out().contains("  repeat  " + command.replace(" --faults partition,kill,pause", "") + "\n"), result.out() + result.err());
+    assertTrue(
+        result
+            .out()
+            .contains("  repeat  " + command.replace(" --faults partition,kill,pause", "") + "\n"),
+        result.out() + result.err());
     assertTrue(Files.readString(xml).contains("[[PROPERTY|command=" + command + "]]"));
     assertTrue(Files.readString(json).contains("\"command\" : \"" + command + "\""));
     try (var files = Files.walk(folder.resolve("results"))) {

@@ -21,7 +21,11 @@ class VersionedSystemsTest {
     TestCommandLine.Result run = run("--system", "kv", "--seed", "1");
 
     assertTrue(run.out().startsWith("kv@1.0 x3 in sim"), run.out());
-    assertTrue(run.out().contains(" run --system kv@1.0 --seed 1\n"), run.out()); assertTrue(Files.readString(results.resolve("latest/minos.log")).contains(" run --in sim --system kv@1.0 --workload register --nodes 3 --faults kill --time"
+    assertTrue(run.out().contains(" run --system kv@1.0 --seed 1\n"), run.out());
+    assertTrue(
+        Files.readString(results.resolve("latest/minos.log"))
+            .contains(
+                " run --in sim --system kv@1.0 --workload register --nodes 3 --faults kill --time"
                     + " 2s --concurrency 10 --rate 100 --keys 1 --set availability=0.1,colour=red"
                     + " --seed 1\n"),
         run.out());

@@ -34,7 +34,10 @@ class LongerRunsTest {
 
     assertEquals(
         List.of(true, false, false),
-        Stream.of(CASE.with("seed", "2"), SampleCases.real("named", 3).with("fault-schedule", "dense"), CASE.with("nodes", "5"))
+        Stream.of(
+                CASE.with("seed", "2"),
+                SampleCases.real("named", 3).with("fault-schedule", "dense"),
+                CASE.with("nodes", "5"))
             .map(other -> longer.canReplace(CASE, other))
             .toList());
   }

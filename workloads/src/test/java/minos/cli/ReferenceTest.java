@@ -172,6 +172,7 @@ class ReferenceTest {
     assertEquals(help, line.getUsageMessage());
     line.getSubcommands()
         .keySet()
-        .forEach(name -> assertTrue(Pattern.compile("(\n |,) " + name + "[ ,\n]").matcher(help).find(), name));
+        .forEach(name ->
+            assertTrue(Pattern.compile("(\n |,) " + name + "[ ,\n]").matcher(help).find(), name));
   }
 }

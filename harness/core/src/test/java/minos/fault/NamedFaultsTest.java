@@ -30,7 +30,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 class NamedFaultsTest {
   private static final FaultSupport ALL = new FaultSupport(5, Map.of());
   private static final Set<FaultType> ONLY_BY_NAME =
-      Set.of(BuiltInFaultType.ERROR_AT_CALL, 
+      Set.of(
+          BuiltInFaultType.ERROR_AT_CALL,
           BuiltInFaultType.DELETE_POD,
           BuiltInFaultType.PACKETS_LATE,
           BuiltInFaultType.MEMBERS_JOIN,

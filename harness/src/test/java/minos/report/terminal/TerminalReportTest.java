@@ -90,7 +90,8 @@ class TerminalReportTest {
 
     assertTrue(text.startsWith("DID NOT RECOVER · register"), text);
     assertTrue(
-        text.contains("  logs    ./minos trace results/raft-kv-register/20261121T070000.000 --from 12s\n"),
+        text.contains(
+            "  logs    ./minos trace results/raft-kv-register/20261121T070000.000 --from 12s\n"),
         text);
   }
 

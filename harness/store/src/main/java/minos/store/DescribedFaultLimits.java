@@ -38,7 +38,12 @@ record DescribedFaultLimits(StoreDescription store) {
           if (missingByRole.stream().allMatch(each -> each.containsKey(capability))) {
             missing.putIfAbsent(capability, why);
           }
-        }); if (!store.promises().survivesEmptyDisk()) { missing.put(Capability.WIPE_RESTART, store.source().file() + " has no 'empty-disk: true' in 'promises'"); }
+        });
+    if (!store.promises().survivesEmptyDisk()) {
+      missing.put(
+          Capability.WIPE_RESTART,
+          store.source().file() + " has no 'empty-disk: true' in 'promises'");
+    }
     return missing;
   }
 

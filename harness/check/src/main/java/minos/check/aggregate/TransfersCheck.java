@@ -123,7 +123,12 @@ final class TransfersCheck {
     long lowerBound = sum(acknowledged);
     long upperBound = sum(transfers.stream().filter(it -> !history.isFailed(it)).toList());
     long found = balance(read, account);
-    if (found < 0 && acknowledged.isEmpty()) { findings.addViolation(Reason.of("%s found %d in account %d, which only receives.").formatted(history.describe(read), found, account), read); } else if (found < lowerBound) {
+    if (found < 0 && acknowledged.isEmpty()) {
+      findings.addViolation(
+          Reason.of("%s found %d in account %d, which only receives.")
+              .formatted(history.describe(read), found, account),
+          read);
+    } else if (found < lowerBound) {
       findings.addViolation(
           Reason.of(
                   "%s found %d in account %d, which only receives, but transfers of %d to it were"

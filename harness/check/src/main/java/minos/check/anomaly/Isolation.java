@@ -119,7 +119,8 @@ public record Isolation(Level level, Order order) {
         };
     return switch (level == Level.CAUSAL ? Order.NONE : order) {
       case NONE -> excluded;
-      case SESSION -> level.label + ", and the transactions of each process commit in session order";
+      case SESSION ->
+          level.label + ", and the transactions of each process commit in session order";
       case REALTIME -> level.label + ", and transactions commit in real-time order";
     };
   }
